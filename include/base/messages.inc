@@ -712,6 +712,7 @@ MESSAGE(MSG_COPIES_WITH_ROLE, "'%s: %s', but the replica on '%s' has the role '%
 MESSAGE(MSG_TOO_MANY_COPIES, "'%s: %s' is more than %u copies of a shard")
 MESSAGE(MSG_FIRST_ROLE, "the first of 'roles' must be 'voter'")
 MESSAGE(MSG_NOT_MODELED, "'%s' has settings that aren't modeled: %s")
+MESSAGE(MSG_OTHER_COORDINATOR, "with its coordinator, '%s' doesn't read '%s'")
 MESSAGE(MSG_TIMER_RAISED, "'%s' counts as %s, which is the product's minimum")
 MESSAGE(MSG_VERSION_RAISED, "version %s counts as %s, the oldest that is modeled")
 MESSAGE(MSG_UNKNOWN_DATACENTER, "'%s' is not a datacenter of the replicas")

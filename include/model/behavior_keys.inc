@@ -423,13 +423,16 @@ KEY(AFTER_CRASH, "after_crash", BEHAVIOR_WORD, MEMBER(crashes_count), .preset = 
 		{"rejoins", true,
 		 "As a failure: writes pause, and a leader is replaced."}))
 
-KEY(OLD_LEADER, "old_leader", BEHAVIOR_WORD, MEMBER(rebuilds_old_leader), .preset = "follows",
+KEY(OLD_LEADER, "old_leader", BEHAVIOR_WORD, MEMBER(old_leader), .preset = "follows",
 	.help = "What a leader does when it returns after a failover.",
 	CHOICES(
-		{"follows", false, "It follows the new leader by itself."},
-		{"rebuilt", true,
+		{"follows", OLD_LEADER_FOLLOWS, "It follows the new leader by itself."},
+		{"rebuilt", OLD_LEADER_REBUILT,
 		 "Without 'fencing: quorum', it leads again unless an operator has rebuilt it. Answers "
-		 "assume that rebuild once it reaches the new leader, and say so."}))
+		 "assume that rebuild once it reaches the new leader, and say so."},
+		{"diverged", OLD_LEADER_DIVERGED,
+		 "With 'fencing: quorum', one that crashed or was cut off can't follow the new leader, and "
+		 "waits for the action 'accept' or 'replace'."}))
 
 KEY(NEXT_LEADER, "next_leader", BEHAVIOR_WORD, MEMBER(leads_in_order), .preset = "any",
 	.help = "Who leads after the leader has failed.",

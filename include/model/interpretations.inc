@@ -75,6 +75,12 @@ INTERPRETATION(CLIENTS, .name = "clients", .mention = MENTION_AFTER_FAILOVER,
                .details = DETAILS_CLIENTS)
 /* Restarted members wait for each other. */
 INTERPRETATION(RESTART, .name = "restart", .mention = MENTION_WHILE_STARTING)
+/* A leader that has failed can't follow its successor. Only its return opens this. */
+INTERPRETATION(DIVERGED, .name = "value", .changes = CHANGES_SEMANTICS, .round = ROUND_VALUES,
+               .details = DETAILS_VALUE)
+/* The product has chosen other synchronous standbys. Requirements must hold for each choice. */
+INTERPRETATION(STANDBYS, .name = "value", .changes = CHANGES_SEMANTICS, .round = ROUND_VALUES,
+               .details = DETAILS_VALUE, .worse = "other members are synchronous")
 /* The service depends on the data of the dependency. */
 INTERPRETATION(METADATA, .name = "metadata", .changes = CHANGES_UNSIMULATED, .round = ROUND_UNTRIED,
                .mention = MENTION_AFTER_DATA_LOSS, .details = DETAILS_NEED)

@@ -83,6 +83,12 @@ enum returns_without {
 	WITHOUT_WRITES, /* the writes that it missed; it gets new ones */
 	WITHOUT_VOTE,   /* it takes no part at all, as a sealed Vault server */
 };
+/* What a leader does when it returns after a failover: `old_leader`. */
+enum old_leader {
+	OLD_LEADER_FOLLOWS,
+	OLD_LEADER_REBUILT,  /* it only follows after an operator's work, and may lead until then */
+	OLD_LEADER_DIVERGED, /* after a crash or a partition, it takes no part until such work */
+};
 /* What happens to the other shards of a service while one is neither writable nor readable. */
 enum shard_outage {
 	OUTAGE_ALONE, /* nothing */
@@ -356,8 +362,6 @@ struct semantics {
 	enum rejoin rejoin;
 	/* `after_crash: rejoins`: the others treat even a quick restart as a failure */
 	bool crashes_count;
-	/* `old_leader: rebuilt`: one that was replaced only follows after an operator's work */
-	bool rebuilds_old_leader;
 	bool promotes_learners; /* `learners: promoted` */
 	bool reaches_own_site;  /* `reaches: own-site`: see NEED_FOR_ENDPOINTS */
 	/* a write is sent once to each domain of this level, and copied inside it; 0 if not */
@@ -398,6 +402,7 @@ struct semantics {
 	/* it accepts no writes from clients. For the engine, its writes are those that it copies. */
 	bool is_standby_cluster;
 	enum returns_without returns_without;
+	enum old_leader old_leader;
 	/* what an operator runs to give a returning member what it lacks; or NULL */
 	const char *return_command;
 	enum shard_outage shard_outage;
@@ -553,7 +558,7 @@ static inline bool semantics_recreate_leader(const struct semantics *sem)
 /* Returns whether a replaced leader accepts writes again, until a person has rebuilt it. */
 static inline bool semantics_rebuild_unfenced_leader(const struct semantics *sem)
 {
-	return sem->rebuilds_old_leader && sem->fencing != FENCING_QUORUM;
+	return sem->old_leader == OLD_LEADER_REBUILT && sem->fencing != FENCING_QUORUM;
 }
 
 /* With `site_tolerates`: returns how many hosts of a site can fail, at most if that is unknown. */

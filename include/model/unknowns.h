@@ -42,7 +42,7 @@ struct unknown_value {
 	const struct changed_semantics *otherwise; /* what the service does then; NULL if it is set */
 	uint32_t roles; /* if `has_other_roles`: the number of the roles that its only shard has then */
 	bool has_other_roles;
-	/* if `norder` isn't 0: the listed member that has each position of that shard then */
+	/* if `norder` isn't 0: the listed member that then has each position in a list of `roles` */
 	uint16_t *order;
 	uint32_t norder;
 	/* It is a default `lag`, `every` or `restore`, which matters where it keeps a limit. */

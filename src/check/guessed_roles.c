@@ -30,7 +30,7 @@ void note_guessed_roles(const struct check *c, uint32_t service, struct finding_
 	if (!w->failed.len || c->m->services[service].sem.has_unknown_leader)
 		return;
 	UNKNOWNS_EACH(u, c->m, service) {
-		if (u->is_assumed || !order_changes_failure(c->m, u, w))
+		if (!u->is_choice || u->is_assumed || !order_changes_failure(c->m, u, w))
 			continue;
 		vec_push(&w->causes,
 		         TEXT(&c->diags->arena, sb_add_phrase, c->m,

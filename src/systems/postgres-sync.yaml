@@ -114,7 +114,7 @@ offers:
   replace_named: keep the failed server from starting again; set up a standby with application_name={name}, and wait until pg_stat_replication shows that every standby has caught up; on each server, set synchronous_standby_names to '{value}', and reload
   listed_by_clients: true
   changes:
-    - set: {system: postgres-patroni-strict}
+    - set: {system: postgres-patroni-strict, use_pg_rewind: true}
       against: [outage, pause]
       how: run it under Patroni, with synchronous_mode and its strict option
       cost: Patroni and its store have to be run

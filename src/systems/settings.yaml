@@ -1,7 +1,7 @@
 # The settings of products that aren't parameters of their systems. All rows that fit a service apply, and the first one with a key decides.
 #   systems    built-in systems, and those that are like them
 #   names      products, as a file writes them
-#   with       patterns for the settings, fields, `version`, `rpo`, `rto`, `needs` and the numbers of `machines`, `regions`,
+#   with       patterns for the settings, fields, `system`, `version`, `rpo`, `rto`, `needs` and the numbers of `machines`, `regions`,
 #              `sites` (on the widest level with several), `witnesses` and `servers` (voters and standbys) that the service must have, or `absent`. `>=1m` fits any longer time.
 #              Such rows come before the general one
 #   implies    fields that every service of the row has, unless it sets them
@@ -34,6 +34,7 @@
 #              With `stays_on_host`, each listed host has its own part of the service, which only needs their quorum to start
 #              `doubt` is a doubt beside the changes. `says` replaces "which isn't modeled" in its text
 #              With `until_listed`, a doubt ends once the file has a service of that name on the same machines
+#              A doubt with `old_leader` only applies once a leader has failed and is back. Answers then name what it `assumes`
 #              With `of: needs`, a doubt with `during` only applies once half of the members of the service's database are down
 #              In a formula, `<KEY|DEFAULT>` is the value of another setting. Of several times for one field, the longest counts
 #   assumes    for each topic, the `text` of a fact that no manual confirms, and the `fix` that settles it. A pass names it
@@ -46,7 +47,8 @@
 #   yields     defaults of a cluster, which a setting of the topic, pool or queue overrides
 #   oldest     the oldest version that the model describes. Answers mention an older one
 #   quorum_roles  for the words in `members`, their roles in the quorum that is added for the service
-#   coordinators  for the setting that is `detect`, its default with a coordinator of each system
+#   coordinators  for each system of a coordinator, the `key` that is `detect` with it, and its `default`. The others' keys do nothing then
+#   coordinated_by  the one of these that the service has, unless `needs` shows another
 #   detects    for a coordinator, the settings that are `detect` of the services that need it
 #   waits      the settings for how long a leader waits for its consensus store, before it steps down
 #   before     for versions before this one, the settings that had another default, or `absent` for a default that `effects` has.
@@ -180,6 +182,17 @@
     maximum_lag_on_failover: {says: "is 1 MB by default, which is small for its 'lag'", if: no standby is that close to the primary,
       failover: operator, unclean: manual, fix: "set it to the WAL that is written during 'lag'"}
 - systems: [postgres-patroni]
+  source: "patroni/patroni postgresql/rewind.py (can_rewind_or_reinitialize_allowed); config.py turns wal_log_hints on; read 2027-01"
+  with: {use_pg_rewind: "false", remove_data_directory_on_diverged_timelines: absent false}
+  doubts: &no-rewind
+    use_pg_rewind: {says: is off, if: its old primary has writes that it never sent, old_leader: diverged,
+      assumes: "its old primary follows the new one, which takes use_pg_rewind or a rebuild",
+      fix: "turn it on in Patroni, and write 'use_pg_rewind: true'"}
+- systems: [postgres-patroni]
+  source: "as above: it is off by default, but zalando/spilo configure_spilo.py turns it on; read 2027-01"
+  with: {use_pg_rewind: absent, remove_data_directory_on_diverged_timelines: absent false, system: "!spilo"}
+  doubts: *no-rewind
+- systems: [postgres-patroni]
   source: "patroni/patroni postgres0.yml, docs/dynamic_configuration.rst, docs/yaml_configuration.rst and config.py (_validate_and_adjust_timeouts); read 2026-12"
   sections: [bootstrap, dcs, patroni, watchdog, recovery_conf, tags]
   same: {master_start_timeout: primary_start_timeout, master_stop_timeout: primary_stop_timeout}
@@ -187,8 +200,8 @@
   least: {ttl: 20s, loop_wait: 1s, retry_timeout: 3s}
   waits: [retry_timeout]
   tuning: [primary_stop_timeout, primary_race_backoff, maximum_lag_on_syncnode, max_timelines_history,
-    member_slots_ttl, use_pg_rewind, use_slots, slots, ignore_slots, remove_data_directory_on_rewind_failure,
-    remove_data_directory_on_diverged_timelines, create_replica_methods, pg_ctl_timeout, pg_hba, initdb, scope, watchdog.mode,
+    member_slots_ttl, use_slots, slots, ignore_slots, remove_data_directory_on_rewind_failure,
+    create_replica_methods, pg_ctl_timeout, pg_hba, initdb, scope, watchdog.mode,
     watchdog.device, safety_margin, noloadbalance, clonefrom, synchronous_mode_strict, synchronous_node_count,
     namespace, callbacks, basebackup, authentication]
   effects:
@@ -199,6 +212,8 @@
       on remote_apply remote_write: assumed
       local: {ack: leader}
       "off": {ack: leader, flush: 600ms}
+    use_pg_rewind: {true false: assumed}
+    remove_data_directory_on_diverged_timelines: {true false: assumed}
     pre_promote: {"?*": {if: the script fails, failover: operator, unclean: manual}, "*": {}}
     primary_start_timeout: {"0": {if: a primary that crashes is replaced at once, after_crash: rejoins}, "*": {}}
     failover_priority: {0 -*: {if: all standbys have this tag, failover: operator, unclean: manual}, "[1-9]*": {}}
@@ -618,17 +633,24 @@
     initial.broker.registration.timeout.ms, controller.quorum.bootstrap.servers, controller.quorum.retry.backoff.ms,
     controller.quorum.append.linger.ms, controller.listener.names, node.id]
 - systems: [kafka]
-  source: "apache/kafka KRaftConfigs.java (9000) and ZkConfigs.java (18000); read 2026-12"
-  with: {broker.session.timeout.ms: absent, version: absent 3 3.*}
-  coordinators: {broker.session.timeout.ms: {zookeeper: 18s, kraft: 9s}}
+  source: "Apache Kafka documentation, Notable changes in 2.5.0; read 2026-12"
+  with: {version: "0* 1 1.* 2.[0-4] 2.[0-4].*"}
+  coordinators: {zookeeper: {key: zookeeper.session.timeout.ms, default: 6s}, kraft: &kraft-session {key: broker.session.timeout.ms, default: 9s}}
+- systems: [kafka]
+  source: "apache/kafka KRaftConfigs.java (9000, 'used when running in KRaft mode') and ZkConfigs.java (18000); read 2027-01"
+  with: {version: "absent *"}
+  coordinators: {zookeeper: {key: zookeeper.session.timeout.ms, default: 18s}, kraft: *kraft-session}
+- {systems: [kafka], source: "Apache Kafka documentation, Notable changes in 4.0.0", with: {version: "[4-9]*"}, coordinated_by: kraft}
 - systems: [kafka]
   source: "apache/kafka KRaftConfigs.java; read 2026-12"
-  with: {process.roles: "!absent", zookeeper.connect: absent, version: 3 3.*}
-  defaults: {broker.session.timeout.ms: 9000}
+  with: {process.roles: "!absent", zookeeper.connect: absent, version: absent 3 3.*}
+  coordinated_by: kraft
+- {systems: [kafka], source: "as above", with: {version: "[0-3]*"}, coordinated_by: zookeeper}
 - systems: [kafka]
   source: "apache/kafka ZkConfigs.java; read 2026-12"
   with: {zookeeper.connect: "!absent", version: absent}
-  defaults: {broker.session.timeout.ms: 18000, eligible.leader.replicas.version: 0}
+  coordinated_by: zookeeper
+  defaults: {eligible.leader.replicas.version: 0}
 - systems: [kafka]
   source: "apache/kafka ServerLogConfigs.java: the flusher's interval is Long.MAX_VALUE by default; read 2026-12"
   with: {log.flush.scheduler.interval.ms: absent 9223372036854775807, flush.messages: "!1"}
@@ -652,10 +674,20 @@
 - {systems: [kafka], source: "as above", with: {offsets.topic.replication.factor: "3", default.replication.factor: "[4-9]"}, effects: *few-offsets}
 - systems: [kafka]
   source: "apache/kafka TransactionLogConfig.java: 3 replicas, of which 2 must be in sync, so one of two sites has too few; read 2027-01"
-  with: {sites: "2", transaction.state.log.replication.factor: absent 3, transaction.state.log.min.isr: "!1"}
+  with: {sites: "2", machines: "![23]", transaction.state.log.replication.factor: absent 3, transaction.state.log.min.isr: "!1"}
   assumes:
-    transactions: {text: "producers use no transactions, which by default stop with one of its two sites",
+    transactions: {text: &no-transactions "producers use no transactions, which by default stop with one of its two sites",
       fix: "give __transaction_state two replicas in each site, and write 'transaction.state.log.replication.factor: 4'"}
+- systems: [kafka]
+  source: "as above"
+  with: {sites: "2", machines: 2 3, transaction.state.log.replication.factor: absent 3, transaction.state.log.min.isr: "!1"}
+  assumes:
+    transactions: {text: *no-transactions, fix: "if they do, add more brokers, because __transaction_state needs two replicas in each site"}
+- systems: [kafka]
+  source: "as above"
+  with: {sites: "2", machines: "[4-9] [1-9][0-9]*", transaction.state.log.replication.factor: "4"}
+  effects:
+    transaction.state.log.replication.factor: {"4": assumed}
 - systems: [kafka]
   source: "Apache Kafka documentation, zookeeper.connect; read 2027-01"
   with: {needs: absent}
@@ -686,8 +718,7 @@
         fix: "run three controllers, or list them as a service with the system kraft, and add it to 'needs'"
   before:
     "0.11": {unclean.leader.election.enable: true}
-    "2.5": {broker.session.timeout.ms: 6000, replica.lag.time.max.ms: 10000}
-    "4.0": {broker.session.timeout.ms: 18000} # ZooKeeper's session, unless the file shows that it has KRaft
+    "2.5": {replica.lag.time.max.ms: 10000}
     "4.1": {eligible.leader.replicas.version: 0}
   tuning: [num.partitions, auto.create.topics.enable, auto.leader.rebalance.enable, leader.imbalance.check.interval.seconds,
     leader.imbalance.per.broker.percentage, num.replica.fetchers, replica.fetch.wait.max.ms, replica.fetch.backoff.ms, replica.fetch.max.bytes,
@@ -1693,6 +1724,8 @@
   effects:
     raft.partner_addrs: {"*": {if: the members are their own consensus store, write: all}}
     citus.group: {"*": {if: queries also need the other Citus groups, write: all, read: all}}
+  tuning: [etcd3, consul, zookeeper, exhibitor, kubernetes, log, site, bootstrap.method, bootstrap.users, post_bootstrap, pg_ident, pg_hosts,
+    bin_name, rewind, before_stop]
   ordinary: [name, restapi.listen, restapi.connect_address, restapi.cafile, restapi.certfile, restapi.keyfile, restapi.authentication,
     ctl.insecure, ctl.certfile, ctl.keyfile, ctl.cacert, etcd.host, etcd.hosts, etcd.use_proxies, raft.data_dir, raft.self_addr,
     citus.database, post_init, listen, connect_address, proxy_address, data_dir, bin_dir, config_dir, pgpass, krbsrvname]

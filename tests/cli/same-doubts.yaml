@@ -225,10 +225,10 @@
     levels: [site]
     topology: [a, b]
     services:
-      db: {system: glusterfs, replicas: [a, b], survive: [site], rpo: 0}
+      db: {system: glusterfs, replicas: [a, b], survive: [site], rpo: 1h}
   run: check FILE
-  exit: 0
-  text: [can have a split brain]
+  exit: 1
+  text: ["warning.FL449. 'db' runs without a quorum", 'cluster.quorum-type: auto']
 
 - name: deleted-need-better
   why: Deleting the need on a coordinator changes no machine, so it is no improvement.

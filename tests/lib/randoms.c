@@ -324,6 +324,8 @@ static void add_failover(struct strbuf *sb, const struct plan *p, struct rng *r)
 		sb_add(sb, "    reaches: own-site\n");
 	if (plays(p, PLAY_RETURN) && r->state % 5 < 2)
 		sb_add(sb, "    old_leader: rebuilt\n");
+	if (plays(p, PLAY_RETURN) && r->state % 5 == 2)
+		sb_add(sb, "    old_leader: diverged\n");
 	if (plays(p, PLAY_MEMBERS) && rng_percent(r, 40))
 		sb_addf(sb, "    member_changes: %s\n", PICK(r, changes));
 	if (plays(p, PLAY_RETURN) && rng_percent(r, 30))

@@ -48,6 +48,9 @@ REASONS = {
     # repmgr.conf.sample and the manual, repmgr standby promote; Ceph's mon-osd-interaction.rst; zookeeperAdmin.md
     "it times bookkeeping, or a check that only reports": """
         witness_sync_interval promote_check_timeout promote_check_interval osd_mon_ack_timeout fsync.warningthresholdms""",
+    # Patroni's yaml_configuration.rst, Bootstrap configuration
+    "it only applies when the cluster is first created": """
+        bootstrap.method bootstrap.users post_bootstrap""",
     # repmgrd-physical.c
     "it skips a check of the winner's metadata, after the same election": """
         always_promote""",

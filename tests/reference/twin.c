@@ -529,6 +529,8 @@ static void find_waiting(const struct work *k, const struct shard_facts *s, uint
 	g->waiting = members_waiting(k, s, shard, g, how, accept);
 	if (s->sem->returns_without == WITHOUT_VOTE && !accept && !has_repair(k->step))
 		g->waiting |= (k->returns[shard] | k->restarted[shard]) & members_up(k->m, k->w, shard) & ~g->stopped;
+	if (s->sem->old_leader == OLD_LEADER_DIVERGED && s->sem->fencing == FENCING_QUORUM && !accept)
+		g->waiting |= g->old_leaders & members_up(k->m, k->w, shard) & ~g->stopped;
 	sc = scene_of(s, k->w, g, how);
 	g->behind = twin_members_behind(s, g, &sc);
 	if (!accept)

@@ -2915,6 +2915,8 @@ static void store_results(struct judging *h, struct shard_condition *g)
 	g->joining &= ~filled;
 	then = *g;
 	then.behind = 0; /* status_of() finds them again */
+	if (h->s->sem->old_leader == OLD_LEADER_DIVERGED && h->s->sem->fencing == FENCING_QUORUM)
+		then.waiting |= g->old_leaders & h->sc.up & ~g->stopped;
 	settled = scene_of(h->s, h->t->w, &then, h->t->how);
 	/* in the next step, empty replicas wait to start, even if an accept started them in this one */
 	for (uint32_t i = 0; i < h->s->n && needs_to_start(h->s->m, h->s->service); i++)
@@ -3077,8 +3079,13 @@ static void note_old_leaders(const struct judging *h, struct shard_condition *g,
 	const struct semantics *sem = h->s->sem;
 
 	if (twin_restarts_as_leader(h->s) ||
-	    (sem->has_leader && sem->rebuilds_old_leader && sem->fencing != FENCING_QUORUM))
+	    (sem->has_leader && sem->old_leader == OLD_LEADER_REBUILT &&
+	     sem->fencing != FENCING_QUORUM))
 		g->old_leaders |= leaders_before & ~twin_leaders(g) & ~h->sc.up;
+	if (sem->has_leader && sem->old_leader == OLD_LEADER_DIVERGED && sem->fencing == FENCING_QUORUM)
+		g->old_leaders |= only(h->found.leader) & ~twin_leaders(g) &
+		                  (~(h->sc.up | h->sc.drained) |
+		                   (h->sc.up & ~h->sc.from[g->now.leader].reach));
 	if (!g->nrivals && has(settled, g->now.leader))
 		g->old_leaders &= ~settled;
 }

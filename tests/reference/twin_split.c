@@ -412,7 +412,8 @@ void twin_start_old_leaders(const struct shard_facts *s, struct shard_condition 
 		const struct sight *own = &sc->from[i];
 		struct basis side = {.config = g->now.config, .write_set = only(i), .leader = i};
 
-		if (!has(g->old_leaders & (sc->live | twin_starting_empty(s, g, sc)), i))
+		if (s->sem->fencing == FENCING_QUORUM ||
+		    !has(g->old_leaders & (sc->live | twin_starting_empty(s, g, sc)), i))
 			continue;
 		bool is_told = has(own->reach, g->now.leader);
 

@@ -205,7 +205,7 @@ static void a_new_coordinator_and_a_removed_lag__are_undone_resumed_and_saved(vo
 
 	write_file(f->file, "faultline: 1\nlevels: [zone]\ntopology: [a, b, c]\nservices:\n"
 	                    "  db: {system: postgres-streaming, replicas: [a, b], lag: 5s,\n"
-	                    "       survive: [zone], rpo: 0s, rto: 5m}\n");
+	                    "       survive: [zone], rto: 5m}\n");
 	struct harness *h = START(f, f->file);
 	assert_true(harness_wait(h, "? help", PATIENCE));
 	try_moves(h, "All requirements are met");

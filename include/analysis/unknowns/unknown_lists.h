@@ -13,6 +13,10 @@ typedef VEC(const struct unknown *) unknown_list;
 
 /* Lists the unknowns under whose interpretations a yes must hold. */
 void unknowns_list_open(const struct model *m, unknown_list *ret);
+/* The same after the steps of a state, which can open more. `s` can be NULL. */
+void unknowns_list_open_in(const struct model *m, const struct state *s, unknown_list *ret);
+/* Returns whether that list has an unknown. */
+bool unknown_is_open_in(const struct state *s, const struct unknown *u);
 /* Lists one open unknown for each ID that can change what some failures do. */
 void unknowns_list_about_failures(const struct model *m, unknown_list *ret);
 /* Lists one unknown for each ID that has `is_plausible`, `is_listed` or `is_assumed`. */

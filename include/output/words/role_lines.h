@@ -12,7 +12,5 @@ void sb_add_worse_roles(struct strbuf *sb, const struct model *m, const struct w
  * If there is one, a headline that gives the all-clear is limited to the listed roles.
  */
 void document_add_worse_roles(struct document *doc, struct analysis *a, uint32_t most);
-/* The same for the services that the steps of a state harm more with other synchronous standbys. */
-void document_add_worse_standbys(struct document *doc, const struct state *s);
 
 #endif

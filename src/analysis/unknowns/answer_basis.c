@@ -149,14 +149,15 @@ static void mark_assumptions(const struct state *s, struct basis_question q,
 	CLEANUP(vec_release) unknown_list values = {0}, others = {0};
 
 	ARRAY_EACH(u, m->unknowns, m->nunknowns) {
-		if (!u->assumes || u->is_assumed || u->service == NO_SERVICE || ret[u - m->unknowns])
+		if (!u->assumes || u->is_assumed || u->service == NO_SERVICE || ret[u - m->unknowns] ||
+		    unknown_waits_for_return(s, u))
 			continue;
 		if ((q.service != NO_SERVICE && u->service != q.service) || unknowns_find_id(doubts, u->id))
 			continue;
 		ret[u - m->unknowns] = is_named_untried(s, u, q.parts);
 		if (unknown_changes_service(u) &&
 		    q.parts & (u->is_choice ? BASIS_CAUSES : BASIS_ASSUMPTIONS))
-			vec_push(unknown_value(u)->otherwise ? &values : &others, u);
+			vec_push(unknown_is_other_setup(u) ? &values : &others, u);
 	}
 	try_assumptions_in_state(s, q, &values, worsenings);
 	try_assumptions_in_state(s, q, &others, worsenings);

@@ -348,7 +348,7 @@ static void list_open_at_start(struct unknown_check *c)
 	}
 	c->is_reached = xcalloc(c->m->nunknowns + 1ul, sizeof(*c->is_reached));
 	state_mark_reached_unknowns(c->start, &of_services, c->is_reached);
-	VEC_KEEP(u, &c->open, (*u)->is_plausible || c->is_reached[*u - c->m->unknowns]);
+	VEC_KEEP(u, &c->open, unknown_is_open_in(c->start, *u) || c->is_reached[*u - c->m->unknowns]);
 	unknowns_list_first_of_each_id(&c->open, &c->ids);
 }
 

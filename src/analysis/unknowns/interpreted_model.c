@@ -104,15 +104,23 @@ static bool lacks_service(const struct unknown *u)
 	return u->interpretation == INTERPRET_SERVICE && u->need.service == NO_SERVICE;
 }
 
+/* Returns whether an export shows the service as one of several in a cluster, such as a topic. */
+static bool is_part_of_exported_cluster(const struct model *m, const struct unknown *u)
+{
+	return u->is_of_exports && m->services[u->service].shard_name.one;
+}
+
 /*
  * Returns whether two unknowns are about the same missing service, as those of Kafka's topics are.
+ * Other services can share machines and still have quorums of their own.
  */
 static bool lack_same_service(const struct additions *x, const struct unknown *a,
                               const struct unknown *b)
 {
 	const uint32_t *cluster = x->machines.own_cluster_of;
 
-	return lacks_service(b) && cluster[a->service] == cluster[b->service] && !strcmp(a->id, b->id);
+	return lacks_service(b) && is_part_of_exported_cluster(x->m, b) &&
+	       cluster[a->service] == cluster[b->service] && !strcmp(a->id, b->id);
 }
 
 /* Adds the service that unknown number `first` lacks, for it and for later ones. Marks these. */
@@ -122,11 +130,12 @@ static void add_missing_service(struct additions *x, size_t first, bool *done, b
 	const uint32_t number = x->m->nservices + (uint32_t)x->services.len;
 	struct missing_service added = {.name = x->m->services[lacking->service].name};
 	CLEANUP(vec_release) member_places places = {0};
+	const size_t end = is_part_of_exported_cluster(x->m, lacking) ? x->unknowns->len : first + 1;
 
-	for (size_t i = first; i < x->unknowns->len; i++) {
+	for (size_t i = first; i < end; i++) {
 		const struct unknown *u = x->unknowns->at[i];
 
-		if (done[i] || !lack_same_service(x, lacking, u))
+		if (done[i] || (i > first && !lack_same_service(x, lacking, u)))
 			continue;
 		done[i] = true;
 		if (!lacking->nmachines)
@@ -160,7 +169,7 @@ static void list_additions(struct additions *x)
 			vec_push(&x->needs, (struct missing_need){u->service, u->need.service, u->need.mode});
 			continue;
 		}
-		if (!x->machines.m)
+		if (!x->machines.m && is_part_of_exported_cluster(x->m, u))
 			machines_begin(&x->machines, x->m);
 		add_missing_service(x, i, done, seen);
 	}
@@ -205,16 +214,30 @@ static void tighten_need(struct model *m, struct service *sv, const struct unkno
 	}
 }
 
-/* Gives the members of the unknown's service their other order, unless an edit has changed them. */
+/* Returns whether an order is for a shard. An edit can have changed its members. */
+static bool order_fits(const struct model *m, const struct unknown *u, uint32_t shard)
+{
+	if (u->interpretation != INTERPRET_STANDBYS)
+		return u->value.norder == shard_size(m, shard);
+	return u->value.norder <= shard_size(m, shard) &&
+	       !memcmp(shard_roles(m, shard), m->rolesets[u->value.roles].roles, u->value.norder);
+}
+
+/* Gives the members of the unknown's service their other order. */
 static void reorder_members(struct model *m, const struct model *stated, const struct unknown *u)
 {
-	const uint32_t shard = m->services[u->service].first_shard;
+	struct service *sv = &m->services[u->service];
 
-	if (u->value.norder != shard_size(m, shard))
-		return;
-	service_use_semantics(&m->services[u->service], u->value.otherwise);
-	for (uint32_t i = 0; i < u->value.norder; i++)
-		m->replicas[m->first_replica[shard] + i] = shard_places(stated, shard)[u->value.order[i]];
+	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++) {
+		const domain_id *places = shard_places(stated, shard);
+
+		if (!order_fits(stated, u, shard))
+			continue;
+		if (u->value.otherwise)
+			service_use_semantics(sv, u->value.otherwise);
+		for (uint32_t i = 0; i < u->value.norder; i++)
+			m->replicas[m->first_replica[shard] + i] = places[u->value.order[i]];
+	}
 }
 
 static void change_service(struct model *m, const struct unknown *u, enum strength strength)

@@ -244,12 +244,12 @@ static void add_with_causes(const unknown_list *causes, const subject_list *harm
 }
 
 /* Returns whether requirements are tried under an unknown. */
-static bool concerns_requirements(const struct unknown *u)
+static bool concerns_requirements(const struct state *start, const struct unknown *u)
 {
 	if (choice_about(u) == REQUIREMENTS_AS_STATED)
 		return !u->is_assumed;
-	return is_gap_in_failures(u) ||
-	       (unknown_is_open(u) && (unknown_changes_model(u) || unknown_is_vague_place(u)));
+	return is_gap_in_failures(u) || (unknown_is_open_in(start, u) &&
+	                                 (unknown_changes_model(u) || unknown_is_vague_place(u)));
 }
 
 /* Appends the requirements that aren't in the list yet, and that several unknowns miss together. */
@@ -262,7 +262,7 @@ static void list_missed_together(struct analysis *a, const bool *wanted,
 	const struct joint_trial trial = {analysis_engine(a), &open, keep_missed, add_with_causes, &x};
 
 	ARRAY_EACH(u, a->model->unknowns, a->model->nunknowns)
-		if (concerns_requirements(u))
+		if (concerns_requirements(analysis_start(a), u))
 			vec_push(&open, u);
 	if (open.len < 2)
 		return;

@@ -359,7 +359,7 @@ void named_unknown_find_among(const struct state *s, const unknown_list *some,
 
 	c.only = only;
 	*ret = (struct named_unknown){0};
-	unknowns_list_open(c.m, &open);
+	unknowns_list_open_in(c.m, c.s, &open);
 	try_each_id(&c, some, ret);
 	try_together(&c, some, &open, ret);
 }
@@ -369,7 +369,7 @@ static void find_all_doubts(struct unknown_search *c, struct named_unknown *ret)
 	CLEANUP(vec_release) unknown_list open = {0};
 
 	name_opened_by_steps(c, ret);
-	unknowns_list_open(c->m, &open);
+	unknowns_list_open_in(c->m, c->s, &open);
 	try_each_id(c, &open, ret);
 	try_together(c, &open, &open, ret);
 }
@@ -409,7 +409,7 @@ unknown_bits *unknowns_find_uncertain_shards(const struct state *s, duration pau
 	CLEANUP(vec_release) unknown_list open = {0}, deciding = {0};
 
 	c.pause = pause;
-	unknowns_list_open(c.m, &open);
+	unknowns_list_open_in(c.m, c.s, &open);
 	VEC_EACH(d, unknowns) {
 		const unknown_bits bit = name_unknown(c.m, d->unknown, &named);
 

@@ -21,12 +21,13 @@ struct next_step_trials {
 };
 
 /* Lists the open unknowns that can matter to a service, or all for NO_SERVICE. */
-static void list_open_for_service(const struct model *m, uint32_t only, unknown_list *ret)
+static void list_open_for_service(const struct state *now, uint32_t only, unknown_list *ret)
 {
+	const struct model *m = engine_model(state_first_engine(now));
 	CLEANUP(vec_release) unknown_list open = {0};
 	struct subject subject = {only, 0};
 
-	unknowns_list_open(m, &open);
+	unknowns_list_open_in(m, now, &open);
 	if (open.len)
 		list_reaching(m, &open, &(subject_list){.at = &subject, .len = 1}, ret);
 }
@@ -50,7 +51,7 @@ struct next_step_trials *next_step_trials_new(const struct state *now, uint32_t 
 	struct next_step_trials *t = xcalloc(1, sizeof(*t));
 
 	*t = (struct next_step_trials){now, engine_model(state_first_engine(now)), .only = only};
-	list_open_for_service(t->m, only, &t->untried);
+	list_open_for_service(now, only, &t->untried);
 	list_joinable(&t->untried, &t->joinable);
 	rounds_add(&t->rounds, &t->untried, GROUP_BY_KIND, STRENGTH_PLAUSIBLE);
 	VEC_KEEP(u, &t->untried, unknown_row(*u)->round == ROUND_UNTRIED);

@@ -376,7 +376,7 @@ bool round_changes(const struct round *r, enum interpretation_change what)
 bool round_has_value(const struct round *r)
 {
 	VEC_EACH(u, &r->unknowns)
-		if (unknown_value(*u)->otherwise)
+		if (unknown_is_other_setup(*u))
 			return true;
 	return false;
 }
@@ -438,11 +438,11 @@ static int unknown_worsens(const struct unknown *u, const struct model *m, uint3
 
 	if (unknown_value(u)->is_default_time)
 		return leaves_limit(m, service, is, then);
-	const bool can_pause = unknown_value(u)->otherwise || u->interpretation == INTERPRET_PLACE;
+	const bool can_pause = unknown_is_other_setup(u) || u->interpretation == INTERPRET_PLACE;
 	const int worse = can_pause ? compare_harm(sv, is, then, pause) :
 	                              compare_availability(is, then);
 
-	if (worse || !u->is_plausible)
+	if (worse || (!u->is_plausible && u->interpretation != INTERPRET_DIVERGED))
 		return worse;
 	/* lost writes rank above an outage, but don't imply one */
 	return outcome_is_running(is) && !outcome_is_running(then);
@@ -485,6 +485,8 @@ int round_worsens(const struct round *r, const struct trial_question *c, uint32_
 		return shard_harm_unaccepted(r->stated, service, then) >= HARM_RECENT_WRITES;
 	if (c->only.targets)
 		return loses_any_target(c->only.targets, &is, then);
+	if (u->interpretation == INTERPRET_DIVERGED && r->strength == STRENGTH_WORST)
+		return then->live < is.live; /* the answer counts that member, whatever else it says */
 	if (u->is_choice && r->strength == STRENGTH_WORST)
 		return compare_choices(u, &is, then);
 	if (then->split && !is.split && round_changes(r, CHANGES_NETWORK))

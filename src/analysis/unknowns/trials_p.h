@@ -152,6 +152,11 @@ bool unknowns_have_kind(const unknown_list *unknowns, enum interpretation kind);
 
 /* ---- interpreted_model.c ---- */
 
+/* Returns whether the service has another setting or other roles under an unknown. */
+static inline bool unknown_is_other_setup(const struct unknown *u)
+{
+	return unknown_value(u)->otherwise || unknown_value(u)->norder;
+}
 /* Returns whether the interpretation of an unknown is about its service, and not about steps. */
 bool unknown_changes_service(const struct unknown *u);
 bool unknown_changes_model(const struct unknown *u);
@@ -203,6 +208,11 @@ struct step step_with_lost_supplies(const struct state *s, const struct step *st
                                     read_actions *ret);
 /* Returns whether a step of the scenario 'as-found' has taken a machine down. */
 bool was_found_down(const struct state *s, domain_id machine);
+
+/* ---- returned_leaders.c ---- */
+
+/* Returns whether an unknown is about a return that the steps of a state, or NULL, don't have. */
+bool unknown_waits_for_return(const struct state *s, const struct unknown *u);
 
 /* ---- second_failures.c ---- */
 

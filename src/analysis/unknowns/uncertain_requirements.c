@@ -217,14 +217,19 @@ static void analyze_rounds(struct analysis *a, round_list *rounds, const bool *w
 	rounds_release(rounds);
 }
 
+bool unknown_is_role_choice(const struct analysis *a, const struct unknown *u)
+{
+	return u->interpretation == INTERPRET_STANDBYS && analysis_starts_healthy(a);
+}
+
 void unknowns_analyze(struct analysis *a, const bool *wanted, interpreted_analysis_fn *visit,
                       void *context)
 {
 	CLEANUP(vec_release) unknown_list open = {0};
 	round_list rounds = {0};
 
-	unknowns_list_open(engine_model(analysis_engine(a)), &open);
-	VEC_KEEP(d, &open, unknown_changes_model(*d));
+	unknowns_list_open_in(engine_model(analysis_engine(a)), analysis_start(a), &open);
+	VEC_KEEP(d, &open, unknown_changes_model(*d) && !unknown_is_role_choice(a, *d));
 	rounds_add(&rounds, &open, GROUP_BY_ID, STRENGTH_PLAUSIBLE);
 	analyze_rounds(a, &rounds, wanted, visit, context);
 }

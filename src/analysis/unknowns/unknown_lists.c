@@ -7,12 +7,17 @@
 #include "base/table.h"
 #include "model/model.h"
 
-void unknowns_list_open(const struct model *m, unknown_list *ret)
+void unknowns_list_open_in(const struct model *m, const struct state *s, unknown_list *ret)
 {
 	vec_clear(ret);
 	ARRAY_EACH(u, m->unknowns, m->nunknowns)
-		if (unknown_is_open(u) && u->interpretation != INTERPRET_PLAN) /* it can't be simulated */
+		if (unknown_is_open_in(s, u) && u->interpretation != INTERPRET_PLAN) /* no trial has it */
 			vec_push(ret, u);
+}
+
+void unknowns_list_open(const struct model *m, unknown_list *ret)
+{
+	unknowns_list_open_in(m, NULL, ret);
 }
 
 static void add_new_ids(const unknown_list *all, bool listed, struct table *seen, unknown_list *ret)

@@ -195,12 +195,13 @@ void failure_caveats_find(const struct state *now, uint32_t only, struct failure
 /* ---- results ---- */
 
 /* Returns the kinds of caveats that the file has a reason for, as bits. */
-static unsigned possible_caveats(const struct model *m)
+static unsigned possible_caveats(const struct analysis *a)
 {
+	const struct model *m = a->model;
 	unsigned kinds = m->knows_load ? 1u << CAVEAT_OVERLOAD : 0;
 
 	ARRAY_EACH(u, m->unknowns, m->nunknowns)
-		if (unknown_is_open(u))
+		if (unknown_is_open_in(a->start, u))
 			kinds |= 1u << CAVEAT_DOUBT;
 	if (model_has_networks(m))
 		kinds |= 1u << CAVEAT_CUT_OFF;
@@ -212,7 +213,7 @@ const struct failure_caveats *analysis_caveats(struct analysis *a)
 	if (a->caveats)
 		return a->caveats;
 	a->caveats = arena_alloc(&a->arena, sizeof(*a->caveats));
-	if (!possible_caveats(a->model))
+	if (!possible_caveats(a))
 		return a->caveats;
 	struct state *healthy = a->start ? NULL : state_new(a->engine);
 	CLEANUP(vec_release) struct failure_caveats found;
@@ -258,7 +259,7 @@ static bool add_matching(const struct model *m, const struct failure_caveats *fo
 
 bool list_caveats(struct analysis *a, struct caveat_filter only, caveat_list *ret)
 {
-	const unsigned kinds = only.kinds & possible_caveats(a->model);
+	const unsigned kinds = only.kinds & possible_caveats(a);
 
 	if (!kinds)
 		return true;

@@ -5,6 +5,7 @@
 
 #include "analysis/analysis_p.h"
 #include "analysis/survive/survive.h"
+#include "analysis/unknowns/uncertain_requirements.h"
 #include "analysis/unknowns/unknowns.h"
 #include "analysis/vague_places.h"
 #include "engine/sweep.h"
@@ -182,7 +183,8 @@ static void add_failures(struct analysis *a, uint8_t leading, uint8_t level, uin
 	CLEANUP(vec_release) unknown_list open = {0};
 	CLEANUP(failure_pool_release) struct failure_pool pool = {.level = level};
 
-	unknowns_list_open(start ? engine_model(state_first_engine(start)) : a->model, &open);
+	unknowns_list_open_in(start ? engine_model(state_first_engine(start)) : a->model, start, &open);
+	VEC_KEEP(u, &open, !unknown_is_role_choice(a, *u));
 	drop_found_unknowns(found, &open);
 	if (!open.len)
 		return;

@@ -209,20 +209,29 @@ void evaluate_assumed_spread(const struct check *c)
 	report_text(c, "FL428", c->sv->pos, NULL, &w);
 }
 
+/* Returns whether a setting also puts its service in doubt, which says more than a note. */
+static bool has_doubt_about(const struct check *c, const struct unknown *setting)
+{
+	UNKNOWNS_EACH(u, c->m, c->service)
+		if (u->is_plausible && !strcmp(u->id, setting->id))
+			return true;
+	return false;
+}
+
 void evaluate_unused_settings(const struct check *c)
 {
 	UNKNOWNS_EACH(u, c->m, c->service) {
 		const struct assumed_setting *a = unknown_value(u)->setting;
 		CLEANUP(finding_text_release) struct finding_text w = {.ndomains = 0};
 
-		if (!a || !a->ignored || a->is_noted)
+		if (!a || !a->ignored || a->is_noted || has_doubt_about(c, u))
 			continue;
-		sb_add_phrase(&w.message, c->m, "'{text %s}' of '{name %u}' doesn't change results", a->set_by,
+		sb_add_phrase(&w.message, c->m, "'{text %s}' of '{name %u}' isn't modeled", a->set_by,
 		              c->sv->name);
 		if (a->nexpect) {
-			sb_add(&w.why, "they are always those for ");
+			sb_add(&w.why, "the results are those for ");
 			sb_add_expected_setting(&w.why, a->expect[0]);
-			sb_add(&w.hint, "describe its effect with fields such as 'write', and remove it");
+			sb_add(&w.hint, "use that value, or describe the effect with fields such as 'write'");
 		} else {
 			sb_add_phrase(&w.why, NULL, "the system '{text %s}' doesn't use it",
 			              service_product(c->sv));

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/bisect.h"
+#include "base/messages.h"
 #include "base/text.h"
 #include "loader/inference/inference_p.h"
 #include "loader/system/service_facts_p.h"
@@ -148,17 +149,57 @@ static void adopt_timer(struct loader *l, uint32_t service, struct timer_setting
 		use_timer(l, service, timer);
 }
 
-/* The default of a timer can depend on the coordinator, such as ZooKeeper or KRaft for Kafka. */
-static void adopt_default_timer(struct loader *l, uint32_t service, const struct service *needed)
+/* Returns the entry of `coordinators` for the one that a service has, or NULL. */
+static const struct yaml_node *find_session_rule(const struct loader *l, uint32_t service)
 {
-	YAML_EACH(setting, needed->sem.system ? facts_of(l, service)->by_coordinator : NULL) {
-		const char *time = yaml_text(yaml_get(setting->value, needed->sem.system));
-		struct timer_setting timer = {.key = setting->text};
+	const struct service *s = &l->services.at[service];
+	const struct service_facts *facts = facts_of(l, service);
 
-		if (time && setting_read_duration(time, NULL, &timer.time) &&
-		    timer.time != l->services.at[service].sem.detect)
-			use_timer(l, service, timer);
+	ARRAY_EACH(need, s->needs, facts->by_coordinator ? s->nneeds : 0) {
+		const char *system = l->services.at[need->service].sem.system;
+
+		if (system && yaml_get(facts->by_coordinator, system))
+			return yaml_get(facts->by_coordinator, system);
 	}
+	if (!facts->usual_coordinator)
+		return NULL;
+	return yaml_get(facts->by_coordinator, facts->usual_coordinator->text);
+}
+
+static void note_other_session_key(struct loader *l, uint32_t service, const char *key)
+{
+	const struct scalar set = facts_of(l, service)->session_key;
+	const char *name = str_text(l->builder.model->strings, l->services.at[service].name);
+	struct diag *note = diag_add(l->errors.diags, "FL423", SEVERITY_NOTE, set.pos,
+	                             MSG_OTHER_COORDINATOR, shown(l, name), set.text);
+
+	note->service = arena_strdup(&l->errors.diags->arena, name);
+	add_hint(l, note, "set '%s' instead", key);
+}
+
+/*
+ * Gives a service the default session of its coordinator, unless it sets the key of that one. For
+ * Kafka, ZooKeeper and KRaft each have their own.
+ */
+static void adopt_session(struct loader *l, uint32_t service)
+{
+	const struct service_facts *facts = facts_of(l, service);
+	const struct yaml_node *rule = find_session_rule(l, service);
+	const char *key = yaml_text(yaml_get(rule, "key"));
+	const bool sets_other_key = key && facts->session_key.text &&
+	                            strcmp(facts->session_key.text, key) != 0;
+	duration time;
+
+	if (!rule || (facts->sets_session && !sets_other_key) ||
+	    !setting_read_duration(yaml_get(rule, "default")->text, NULL, &time))
+		return;
+	if (sets_other_key)
+		note_other_session_key(l, service, key);
+	if (time == l->services.at[service].sem.detect)
+		return;
+	YAML_EACH(each, facts->by_coordinator) /* the system assumes one of these keys */
+		use_timer(l, service,
+		          (struct timer_setting){.key = yaml_get(each->value, "key")->text, .time = time});
 }
 
 /* A leader steps down if its consensus store takes longer for an election than it waits. */
@@ -322,10 +363,11 @@ void learn_from_needs(struct loader *l, uint32_t service)
 		}
 		if (needed->detects.key)
 			adopt_timer(l, service, needed->detects);
-		adopt_default_timer(l, service, &l->services.at[need->service]);
 		if (facts_of(l, service)->waits.key && need->mode == NEED_READ_ONLY)
 			suspect_demotion(l, service, &l->services.at[need->service]);
 	}
+	if (!l->errors.count)
+		adopt_session(l, service);
 	if (!l->errors.count && facts_of(l, service)->doubts_servers)
 		name_servers_in_doubts(l, service);
 }

@@ -44,7 +44,10 @@ struct service_facts {
 	/* a setting that puts some of the copies into one domain, or NULL */
 	const struct parameter *groups_copies;
 	struct timer_setting detects, waits;    /* see these keys in settings.yaml */
-	const struct yaml_node *by_coordinator; /* `coordinators` in settings.yaml, or NULL */
+	/* `coordinators` and `coordinated_by` in settings.yaml, or NULL */
+	const struct yaml_node *by_coordinator, *usual_coordinator;
+	struct scalar session_key;   /* the one of their keys that the file sets; or no text */
+	bool sets_session;           /* it sets that time, under whichever name */
 	uint32_t coordinator_quorum; /* its parameter `quorum`: coordinators that must agree; or 0 */
 	struct stated_voters voters;
 	struct windows_votes windows;

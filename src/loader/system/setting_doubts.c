@@ -163,6 +163,16 @@ static void suspect_single_zone(const struct system_use *u, struct unknown d)
 	vec_push(&u->l->unknowns, d);
 }
 
+/* Makes a doubt about `old_leader` wait for steps in which a leader fails and returns. */
+static void doubt_only_after_return(struct unknown *d, const struct yaml_node *changes)
+{
+	if (!unknown_value(d)->otherwise)
+		return;
+	d->interpretation = INTERPRET_DIVERGED;
+	d->is_plausible = false;
+	d->assumes = yaml_text(yaml_get(changes, "assumes"));
+}
+
 static void add_setting_doubt(const struct system_use *u, const struct service_draft *draft,
                               struct system *written, const struct doubtful_setting *setting)
 {
@@ -180,11 +190,13 @@ static void add_setting_doubt(const struct system_use *u, const struct service_d
 		return;
 	}
 	YAML_EACH(change, setting->changes)
-		if (!text_is_any_of(change->text, "if", "fix", "says", "until_listed"))
+		if (!text_is_any_of(change->text, "if", "fix", "says", "until_listed", "assumes"))
 			vec_push(&values, (struct other_value){
 								  change->text, changed_value(u->l, draft, &setting->key, change)});
 	if (values.len || !d.has_unknown_effect) {
 		add_plausible(u->l, draft, written, d, values.at, (uint32_t)values.len);
+		if (yaml_get(setting->changes, "old_leader"))
+			doubt_only_after_return(&u->l->unknowns.at[u->l->unknowns.len - 1], setting->changes);
 		if (matters_in_zones(u->s, setting->changes))
 			suspect_single_zone(u, d);
 	} else if (draft->service.nshards) {

@@ -234,6 +234,30 @@ static void take_implied_fields(struct service_draft *draft, const struct system
 		}
 }
 
+/* Keeps what decides `detect` once the coordinator of the service is known. */
+static void keep_session_setting(struct loader *l, struct service_draft *draft,
+                                 const struct system *system)
+{
+	struct service_facts *facts = &draft->facts;
+
+	facts->by_coordinator = product_settings_part(&draft->settings, "coordinators");
+	facts->usual_coordinator = product_settings_part(&draft->settings, "coordinated_by");
+	YAML_EACH(coordinator, facts->by_coordinator) {
+		const char *key = yaml_get(coordinator->value, "key")->text;
+		const struct parameter *time = parameter_set_by(system, &system->params, key);
+
+		VEC_EACH(p, &draft->params) {
+			facts->sets_session |= time &&
+			                       parameter_set_by(system, &system->params, p->name) == time;
+			if (text_is_same_word(name_as_written(p), key) ||
+			    text_is_any_of(
+					product_setting_of_variable(&draft->settings, name_as_written(p), &l->arena),
+					key))
+				facts->session_key = (struct scalar){key, p->key};
+		}
+	}
+}
+
 void take_product_settings(struct loader *l, struct service_draft *draft,
                            const struct system *system)
 {
@@ -249,7 +273,7 @@ void take_product_settings(struct loader *l, struct service_draft *draft,
 	take_implied_fields(draft, system);
 	take_doubts_of_rows(draft);
 	if (!system->pos.line && !draft->layer.fields[SYSTEM_DETECT].text)
-		draft->facts.by_coordinator = product_settings_part(&draft->settings, "coordinators");
+		keep_session_setting(l, draft, system);
 	translate_failover(draft);
 	take_replicated_disks(draft, system);
 	read_parsed_settings(l, draft, system);

@@ -89,6 +89,8 @@ static const char *written_value(struct loader *l, const struct service_draft *d
 
 	if (!strcmp(key, "needs"))
 		return service_has_needs(l) ? "..." : ABSENT_SETTING;
+	if (!strcmp(key, "system"))
+		return draft->system.text ? draft->system.text : ABSENT_SETTING;
 	if (!strcmp(key, "version"))
 		return draft->version.text ? draft->version.text : ABSENT_SETTING;
 	if (!strcmp(key, REPLICATION_FACTOR) && draft->factor.text)

@@ -1273,6 +1273,13 @@ void note_unknown_leader(const struct system_use *u);
 /* Adds the unknowns about who leads, and has which role, if the rows of a table leave that open. */
 void suspect_order_of_members(const struct system_use *u, const struct service_draft *draft,
                               struct system *written);
+/* Replaces the unknowns from index `first` on by `d`, which any failure of a member reaches. */
+void add_untried_orders(struct loader *l, struct unknown d, size_t first);
+
+/* ---- chosen_standbys.c ---- */
+
+/* Adds the unknowns about which standbys of the current service its product has made synchronous. */
+void suspect_chosen_standbys(const struct system_use *u, const struct service_draft *draft);
 
 /* ---- unknown_values.c ---- */
 

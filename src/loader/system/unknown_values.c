@@ -373,6 +373,7 @@ void add_value_unknowns(const struct system_use *u, struct service_draft *draft,
 	add_setting_doubts(u, draft, written);
 	add_keyspace_unknowns(u, draft);
 	suspect_order_of_members(u, draft, written);
+	suspect_chosen_standbys(u, draft);
 	add_misread_backup(l, draft);
 	suspect_second_cluster(l, draft, written);
 	suspect_uncertain_sites(u, draft, written);

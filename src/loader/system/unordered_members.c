@@ -190,11 +190,8 @@ static bool add_orders(struct order_search *s, struct unknown d, const struct se
 	return s->shapes.len <= MAX_ORDERS;
 }
 
-/* Replaces the unknowns from index `first` on by one that any failure of a member reaches. */
-static void add_untried_orders(const struct order_search *s, struct unknown d, size_t first)
+void add_untried_orders(struct loader *l, struct unknown d, size_t first)
 {
-	struct loader *l = s->u->l;
-
 	d.interpretation = INTERPRET_GAP;
 	d.gap.verbs = VERBS_THAT_TAKE_DOWN;
 	d.is_plausible = true;
@@ -229,7 +226,7 @@ void suspect_order_of_members(const struct system_use *u, const struct service_d
 		const struct unknown d = describe_open_order(&s, draft->entry.name);
 
 		if (!add_orders(&s, d, draft, written))
-			add_untried_orders(&s, d, first);
+			add_untried_orders(l, d, first);
 	}
 	memcpy(s.places, s.stated, s.n * sizeof(*s.places));
 	b->shards.at[shard].roles = s.roleset;

@@ -177,6 +177,8 @@ void take_version(struct loader *l, struct service_draft *draft, const struct sy
 		return;
 	const bool is_latest = !ascii_casecmp(version.text, "latest");
 
+	const bool has_kraft = strstr(version.text, ".kraft"); /* as in MSK's "3.9.x.kraft" */
+
 	version.text = without_wildcard(l, version.text);
 	if (set && declared && !is_latest) {
 		set->value = version;
@@ -186,6 +188,12 @@ void take_version(struct loader *l, struct service_draft *draft, const struct sy
 	}
 	if (!is_latest)
 		keep_version(l, draft, system, version);
+	if (has_kraft && !find_parameter(&draft->params, "process.roles"))
+		vec_push(&draft->params, (struct parameter){.name = "process.roles",
+		                                            .key = version.pos,
+		                                            .value = {"broker", version.pos},
+		                                            .is_set = true,
+		                                            .is_implied = true});
 	const char *oldest = yaml_text(product_settings_part(&draft->settings, "oldest"));
 
 	if (oldest && draft->version.text && !(declared && declared->versions) &&

@@ -47,6 +47,7 @@ static void add_unknowns_of_cells(struct report *r, const struct level_table *t,
 	struct document *doc = &r->state->closing;
 	const struct model *m = t->model;
 	CLEANUP(free_pointer) bool *is_named = xcalloc(m->nunknowns + 1ul, sizeof(*is_named));
+	const struct unknown *last = NULL;
 
 	VEC_EACH(row, &t->rows)
 		ARRAY_EACH(cell, row->cells, t->nlevels)
@@ -55,7 +56,11 @@ static void add_unknowns_of_cells(struct report *r, const struct level_table *t,
 	ARRAY_EACH(u, m->unknowns, m->nunknowns) {
 		if (!is_named[u - m->unknowns])
 			continue;
-		if (!result_doubts_unknown(t->results, u))
+		/* one for each service that a dependency can be is still one missing fact */
+		const bool is_repeated = last && last->service == u->service && !strcmp(last->id, u->id);
+
+		last = u;
+		if (!is_repeated && !result_doubts_unknown(t->results, u))
 			document_line(doc, LABEL_UNKNOWN, "%s", TEXT(&doc->arena, sb_add_unknown, m, u));
 		vec_push(ret, u->service);
 	}

@@ -86,7 +86,7 @@ static void add_assumption(struct strbuf *sb, const struct unknown *p)
 	const struct assumed_setting *setting = unknown_value(p)->setting;
 
 	if (setting && !setting->run) {
-		sb_add_phrase(sb, NULL, "{text %s} in the file has no effect", setting->names[0]);
+		sb_add_phrase(sb, NULL, "{text %s} in the file isn't modeled", setting->names[0]);
 		return;
 	}
 	if (!setting || !setting->pos.line)

@@ -8,7 +8,6 @@
 #include "output/whatif/whatif_report.h"
 #include "output/words/damage_words.h"
 #include "output/words/need_mode_lines.h"
-#include "output/words/role_lines.h"
 #include "output/words/shared_lines.h"
 #include "output/words/step_lines.h"
 #include "output/words/unknown_lines.h"
@@ -262,7 +261,6 @@ void whatif_text(FILE *out, struct state *s, const struct whatif_question *q)
 		document_line(&p.form, LABEL_UNKNOWN, "{text %s}", split->text);
 	CLEANUP(ways_out_release) struct ways_out *ways = ways_out_find(t.state);
 	document_add_state(&p.form, &t, ways, q->detail);
-	document_add_worse_standbys(&p.form, t.state);
 	point_to_plan(&p.form, &ways->plan);
 	if (p.has_blocked_return)
 		offer_partial_return(&p);

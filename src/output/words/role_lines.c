@@ -1,7 +1,6 @@
 /* role_lines - says that a product may choose roles that do worse than the listed ones */
 #include "output/words/role_lines.h"
 
-#include "analysis/whatif/other_standbys.h"
 #include "output/words/phrases.h"
 
 enum { ROLE_LINES = 3 };
@@ -45,35 +44,5 @@ void document_add_worse_roles(struct document *doc, struct analysis *a, uint32_t
 	ARRAY_EACH(one, all.at, shown)
 		document_line(doc, LABEL_RISK, "%s",
 		              TEXT(&doc->arena, sb_add_worse_roles, doc->model, one));
-	conclude_worse_roles(doc, all.len - shown);
-}
-
-void document_add_worse_standbys(struct document *doc, const struct state *s)
-{
-	CLEANUP(vec_release) worse_standby_list all = {0};
-
-	worse_standbys_find(s, &all);
-	if (!all.len)
-		return;
-	const size_t shown = document_limit(doc, all.len, ROLE_LINES);
-
-	ARRAY_EACH(one, all.at, shown) {
-		const char *harm = !one->stops          ? "risks more data" :
-		                   one->risks_more_data ? "stops and risks more data" :
-		                                          "stops";
-
-		if (!one->stops && !one->risks_more_data)
-			document_line(doc, LABEL_RISK,
-			              "with other roles, {service %u} may do worse: it has too many standbys "
-			              "to try each",
-			              one->service);
-		else if (one->standby == NO_DOMAIN)
-			document_line(doc, LABEL_RISK, "with other roles, {service %u} %s", one->service, harm);
-		else
-			document_line(
-				doc, LABEL_RISK,
-				"with other roles, {service %u} %s: {place %u} can be its synchronous standby",
-				one->service, harm, one->standby);
-	}
 	conclude_worse_roles(doc, all.len - shown);
 }

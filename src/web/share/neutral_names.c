@@ -26,16 +26,24 @@ struct renaming {
 
 /* ---- texts of built-in systems ---- */
 
-static bool is_in_builtin_system(const char *text)
+static bool is_in_embedded(const struct embedded *e, const char *text)
 {
 	size_t len = strlen(text);
 
-	for (const struct embedded *e = builtin_systems; e->name; e++)
-		for (const char *at = e->text; (at = strstr(at, text)); at++)
-			if ((at == e->text || !(ascii_is_letter(at[-1]) || ascii_is_digit(at[-1]))) &&
-			    !(ascii_is_letter(at[len]) || ascii_is_digit(at[len])))
-				return true;
+	for (const char *at = e->text; (at = strstr(at, text)); at++)
+		if ((at == e->text || !(ascii_is_letter(at[-1]) || ascii_is_digit(at[-1]))) &&
+		    !(ascii_is_letter(at[len]) || ascii_is_digit(at[len])))
+			return true;
 	return false;
+}
+
+/* Only sentences count in the list of settings, whose many words a file's own can equal. */
+static bool is_in_builtin_system(const char *text)
+{
+	for (const struct embedded *e = builtin_systems; e->name; e++)
+		if (is_in_embedded(e, text))
+			return true;
+	return strchr(text, ' ') && is_in_embedded(&embedded_product_settings, text);
 }
 
 /*

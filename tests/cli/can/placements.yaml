@@ -69,6 +69,7 @@
         assumes: service=sync run="patronictl show-config" setting=pause allowed=false,absent
         assumes: service=sync run="patronictl show-config" setting=synchronous_mode_strict allowed=false,absent
         assumes: service=minio run="mc admin config get ALIAS storage_class" setting=standard allowed=EC:*,rrs=*,absent
+        doubts: id=sync-standby service=sync reading=value
       mentions: |
         etcd 2 2 | sync 2 sync 1 | minio 5 4 | sync | b2 c2 | minio | sync 8s
       says: |
@@ -83,6 +84,7 @@
         then: service=minio command="mc admin heal -r ALIAS"
         assumes: service=minio
         assumes: service=minio run="mc admin config get ALIAS storage_class" setting=standard allowed=EC:*,rrs=*,absent
+        doubts: id=sync-standby service=sync reading=value
       mentions: |
         default 2 1 | minio 5 4 | minio
       says: |

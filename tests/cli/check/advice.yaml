@@ -201,7 +201,7 @@
     topology:
       eu: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2]}
     services:
-      db: {system: redis-sentinel, survive: {data: az}, replicas: [a1]}
+      db: {system: redis-cluster, survive: {data: az}, replicas: [a1]}
   run: check FILE
   exit: 1
   text: ['would need: synchronous replication', 'or: to accept the risk, add a replica', "and: set 'may_lose: 1s'"]

@@ -440,7 +440,7 @@
   exit: 0
   says: |
     passed: no requirements are set
-    more: --verbose shows how to verify the assumptions
+    add 'survive: [zone]' to each service that must outlive the failure of one zone
 
 - name: pause-without-a-dependency-blames-no-other
   why: A service that stays down by itself isn't said to wait for the first service of the file.

@@ -155,16 +155,18 @@
         Reads stop
         if us-east-1 fails: no copy of the data is up, and there is no backup
     - run: check ../../../topologies/kafka-three-azs.yaml --after "kill b-1" --select FL408
-      exit: 0
+      exit: 1
       facts: |
+        verdict: failed
+        printed: warning[FL408]
         files: file=../../../topologies/kafka-three-azs.yaml after="kill b-1"
-          diagnostics: code=FL408 severity=note line=34 column=53 service=payments group=payments-1
+          diagnostics: code=FL408 severity=warning line=34 column=53 service=payments group=payments-1
               domains=/eu-west-1/eu-west-1b/b-5,/eu-west-1/eu-west-1c/b-6
-          diagnostics: code=FL408 severity=note line=34 column=53 service=payments group=payments-2
+          diagnostics: code=FL408 severity=warning line=34 column=53 service=payments group=payments-2
               domains=/eu-west-1/eu-west-1c/b-9,/eu-west-1/eu-west-1a/b-7
-          diagnostics: code=FL408 severity=note line=34 column=53 service=payments group=payments-4
+          diagnostics: code=FL408 severity=warning line=34 column=53 service=payments group=payments-4
               domains=/eu-west-1/eu-west-1b/b-2,/eu-west-1/eu-west-1c/b-6
-          diagnostics: code=FL408 severity=note line=34 column=53 service=payments group=payments-5
+          diagnostics: code=FL408 severity=warning line=34 column=53 service=payments group=payments-5
               domains=/eu-west-1/eu-west-1c/b-3,/eu-west-1/eu-west-1a/b-4
           suppressed: code=FL408 severity=warning line=48 column=15 service=audit group=audit-0
               reason="'one-after-the-other' shows this risk"
@@ -179,8 +181,8 @@
           services: name=clicks groups=2
               tolerance={writes={region=0 az=1 broker=2} reads={region=0 az=1 broker=2} data={region=0 az=0 broker=0}}
       mentions: |
-        b-1 | payments 0 | payments 2 0 30s | audit | payments 0 | clicks 15s 30s 12s | clicks 2 15s 30s 12s | 1 3 3s | clicks | payments
-        3 13 1 1
+        b-1 | payments 0 | payments 2 0 30s | audit | payments 0 | clicks 15s 30s 12s | clicks 2 15s 30s 12s | 1 3 3s | clicks
+        payments-1 b-5 b-6 | 4 payments-1 payments-2 payments-4 payments-5 | payments
       says: |
         down, may lose part, would lose up to 30 s
 
@@ -343,6 +345,7 @@
       = why: its primary is there, and the other copies can lag by 30 s
       = fix: set 'synchronous_mode: true' for asynchronous
       = cost: commits wait for a standby
+      = after this fix: can't tell whether 'asynchronous' survives 'az'
       = or: to accept the risk, set 'may_lose: 30s' for asynchronous
       = even then: can't tell whether 'asynchronous' survives 'az'
 

@@ -335,8 +335,12 @@
       text: ["passed"]
     - shell: "sed 's|fencing: quorum|may_lose: 1m|' case.yaml > new && mv new case.yaml"
     - run: check FILE
+      exit: 1
+      text: ["warning\\[FL449\\]", "may_lose: all"]
+    - shell: "sed 's|may_lose: 1m|may_lose: all|' case.yaml > new && mv new case.yaml"
+    - run: check FILE
       exit: 0
-      text: ["can have a split brain"]
+      text: ["passed"]
       not_text: ["FL449"]
 
 - name: unfenced-failover-names-the-setting
@@ -359,7 +363,7 @@
       text: ["passed"]
 
 - name: unfenced-failover-beside-a-loss
-  why: "An error already says that this cache loses writes."
+  why: "A limit for the lag doesn't accept the split brain, so each has its own finding and fix."
   yaml: |
     faultline: 1
     levels: [zone, node]
@@ -369,8 +373,16 @@
   steps:
     - run: check FILE
       exit: 1
-      text: ["FL202"]
-      not_text: ["FL449"]
+      text: ["FL202", "FL449", "min-replicas-to-write: 1"]
+    - shell: "sed 's|survive:|rpo: 5s, appendonly: yes, &|' case.yaml > new && mv new case.yaml"
+    - run: check FILE
+      exit: 1
+      text: ["FL449"]
+      not_text: ["FL202"]
+    - shell: "sed 's|survive:|min-replicas-to-write: 1, &|' case.yaml > new && mv new case.yaml"
+    - run: check FILE
+      exit: 0
+      text: ["passed"]
 
 - name: no-cant-tell-beside-the-error
   why: "events misses the requirement for certain, and may do even worse."

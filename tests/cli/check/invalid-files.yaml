@@ -505,7 +505,7 @@
     - run: check input.yaml --quiet
       exit: 1
       facts: |
-        printed: error[FL201]*3 note[FL405] note[FL407] warning[FL408] warning[FL430]*3
+        printed: error[FL201]*3 note[FL405] note[FL407] warning[FL408] warning[FL430]*4
         files: file=input.yaml
           diagnostics: code=FL420 severity=note line=6 column=3 service=kafka-too-many
           diagnostics: code=FL201 severity=error line=6 column=69 service=kafka-too-many group=kafka-too-many domains=/a
@@ -522,7 +522,7 @@
             advice: kind=change
               edits: do=set service=kafka-of-two key=min.insync.replicas value=2
               edits: do=add service=kafka-of-two shard=kafka-of-two to=/d/k4
-          diagnostics: code=FL430 severity=warning line=8 column=43 service=kafka-of-two
+          diagnostics: code=FL430 severity=warning line=8 column=43 service=kafka-of-two times=2
           diagnostics: code=FL420 severity=note line=9 column=3 service=ceph
           diagnostics: code=FL426 severity=note line=9 column=3 service=ceph
           diagnostics: code=FL201 severity=error line=9 column=47 service=ceph group=ceph domains=/a

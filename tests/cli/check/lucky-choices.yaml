@@ -1,6 +1,6 @@
 # Where a file leaves a choice to the product, `check` does not assume the lucky one. tests/properties/reboots.py tries all systems.
 - name: patroni-may-choose-the-neighbor
-  why: Patroni picks its synchronous standby itself (patroni/postgresql/sync.py). Steps still start from the listed roles.
+  why: Patroni picks its synchronous standby itself (patroni/postgresql/sync.py). Steps still start from the listed primary.
   yaml: |
     faultline: 1
     levels: [zone, node]
@@ -14,10 +14,10 @@
       text: ["FL201\\] 'pg' stops if zone a", "a1 as its primary, and a2 as its synchronous standby", "pg .*stale read-only", "synchronous_node_count: 2"]
     - run: whatif FILE kill a
       exit: 0
-      text: ["^pause"]
+      text: ["^unknown: can't tell"]
     - run: check FILE --after 'drain c3'
-      exit: 0
-      text: ["passed"]
+      exit: 1
+      text: ["FL430", "which standby of pg is synchronous"]
 
 - name: redis-cluster-masters-drift
   why: Redis never moves a master back (Redis issue 6771). The requirement can be that of a dependent.

@@ -31,7 +31,7 @@
     levels: [zone, node]
     topology: {a: [a1, a2, a3], b: [b1]}
     services:
-      db: {system: primary-standby, failover: auto, replicas: [a1, b1], lag: 1s, survive: [zone], rpo: 1m}
+      db: {system: primary-standby, failover: auto, replicas: [a1, b1], lag: 1s, survive: {writes: [zone]}}
       kv: {system: etcd, replicas: [a1, a2, a3], survive: [node]}
   run: check FILE
   exit: 0

@@ -1458,9 +1458,8 @@
       exit: 0
       facts: |
         verdict: passed
-        printed: note[FL423]*4
+        printed: note[FL423]*3
         files: file=input.yaml
-          diagnostics: code=FL423 severity=note line=4 column=61 service=shop
           diagnostics: code=FL423 severity=note line=6 column=78 service=logs
           diagnostics: code=FL420 severity=note line=7 column=3 service=crm
           diagnostics: code=FL423 severity=note line=7 column=58 service=crm
@@ -1477,12 +1476,11 @@
           services: name="logs (masters)" groups=1
               tolerance={writes={az=0 node=0 region=null dc=null rack=null} reads={az=0 node=0 region=null dc=null rack=null} data={az=null node=null region=null dc=null rack=null}}
       mentions: |
-        pc.weight shop | 1 | write | cluster.no_master_block logs | write | write | ttl crm | synchronous_mode crm | cloudnative-pg
-        n1 logs | n2 logs | shop 5s | cart 5s | logs | crm 15s 60s | audit 30s 9s | shop pc.weight 2
+        n1 logs | n2 logs | shop 5s | cart 5s | logs logs | crm 15s 60s | audit 30s 9s | audit | shop 2 | audit
+        cluster.no_master_block logs | write | write | ttl crm | synchronous_mode crm | cloudnative-pg
       says: |
-        they are always those for 1
-        the quorum is different from what the program counts
-        describe its effect with fields such as 'write', and remove it
+        the results are those for write
+        use that value, or describe the effect with fields such as 'write'
         with metadata_write, writes continue; with all, reads stop, too
         the system 'cloudnative-pg' doesn't use it
     - run: explain input.yaml
@@ -1516,14 +1514,15 @@
             - each write is on disk: index.translog.durability is request
             - without a master, writes are rejected and reads continue: cluster.no_master_block is write (metadata_write, as in the file, is not modeled)
           crm (cloudnative-pg):
+            - its old primary follows the new one, which takes use_pg_rewind or a rebuild
             - the operator, which has one pod by default, is up to promote a standby
             - the etcd servers of the Kubernetes API (add them with the system etcd, and needs: {kubernetes: freeze})
             - replication is asynchronous: number is 0 or missing
             - any instance can be promoted: failoverQuorum is false or missing
             - commits wait for a standby: synchronous_commit is on, remote_apply or remote_write
             - without a standby, writes stop: dataDurability is required or missing
-            - ttl in the file has no effect
-            - synchronous_mode in the file has no effect
+            - ttl in the file isn't modeled
+            - synchronous_mode in the file isn't modeled
           audit (kafka-acks1):
             - its topics have several replicas
             - a majority of controllers (add them with the system kraft, and needs: {controllers: freeze})
@@ -1542,9 +1541,8 @@
     - run: check input.yaml settings.txt --quiet
       exit: 1
       facts: |
-        printed: note[FL423]*4 warning[FL096]
+        printed: note[FL423]*3 warning[FL096]
         files: file=input.yaml
-          diagnostics: code=FL423 severity=note line=4 column=61 service=shop
           diagnostics: code=FL096 severity=warning line=5 column=3 also={file=settings.txt line=6 column=100}
           diagnostics: code=FL423 severity=note line=6 column=78 service=logs
           diagnostics: code=FL420 severity=note line=7 column=3 service=crm
@@ -1562,8 +1560,7 @@
           services: name="logs (masters)" groups=1
               tolerance={writes={az=0 node=0 region=null dc=null rack=null} reads={az=0 node=0 region=null dc=null rack=null} data={az=null node=null region=null dc=null rack=null}}
       mentions: |
-        pc.weight 1 2 | 6 100 | 1 | pc.weight shop | 1 | write | cluster.no_master_block logs | write | write | ttl crm
-        synchronous_mode crm | cloudnative-pg
+        cluster.no_master_block logs | write | write | ttl crm | synchronous_mode crm | cloudnative-pg | pc.weight 1 2 | 6 100 | 1
       says: |
         change it to 1 in the cluster: setting it here has no effect
     - run: check modeled.yaml

@@ -508,6 +508,7 @@
           diagnostics: code=FL201 severity=error file=postgres-n1.txt line=1 column=1 service=postgres group=postgres domains=/n1
             advice: kind=change
               edits: do=set service=postgres key=system value=postgres-patroni-sync
+              edits: do=set service=postgres key=use_pg_rewind value=true
               edits: do=role service=postgres shard=postgres from=/n2 to=/n2 role=voter
           diagnostics: code=FL098 severity=note file=postgres-n3.txt
           services: name=postgres groups=1 tolerance={writes={server=0} reads={server=0} data={server=0}}
@@ -515,7 +516,7 @@
         n3 | 1 n1 | postgres n1 | postgres | postgres-n1.txt | postgres-n3.txt n3 | postgres
       says: |
         now: all shards accept writes and reads
-        set 'system: postgres-patroni-sync' for postgres
+        set 'system: postgres-patroni-sync' and 'use_pg_rewind: true' for postgres
     # a server without streams
     - run: import jsz-n1.json idle.json
       exit: 0

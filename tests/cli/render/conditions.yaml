@@ -6,7 +6,7 @@
     topology: {a: [n1, n2], b: [n3, n4], c: [n5, n6, n7]}
     systems: {own: {like: postgres-patroni, coordinator: leaders, recovery: {source: its manual}}}  # Patroni's failover, without its rule for starting
     services:
-      db: {system: own, replicas: [n1, n2]}
+      db: {system: own, replicas: [n1, n2], use_pg_rewind: true}
       pg: {system: postgres-streaming, replicas: [n3, n4]}
       cache: {system: redis-sentinel, replicas: [n5, n6, n7]}
   steps:

@@ -590,13 +590,13 @@
           ALL SERVICES UP   All requirements are met.
 
          If killed  Stop Lose │ Service Quorum             If a fails
-         ▾ r           1   1* │ db      ★● ○ see details   → degraded  pauses 40 s
+         ▾ r           1   1* │ db ?    ★● ○ see details   → degraded  pauses 40 s
         >  ▾ a         -    - │
-               n1      -    - │ ★ leader  ● replica  ○ standby  ● in a
-           ▾ b         -    - │ Stop, Lose = how many services  * may lose all
+               n1      -    - │ ★ leader  ○ standby  ● in a  * may lose all  ? in doubt
+           ▾ b         -    - │
                n2      -    - ├── If a fails ──────────────────── press 3 for details ─
-           ▾ c         -    - │ would stop: nothing
-               n3      -    - │ quorum:     db: 2 in sync, needs 1
+           ▾ c         ?    - │ would stop: nothing
+               n3      ?    - │ quorum:     db: 2 in sync, needs 1
                               │ pauses:     40 s
                               │
                               │
@@ -1474,11 +1474,11 @@
         >▾ a           -    - │ db         ★ ● ●   3 up, needs 2                 200 ms slower
              n1     SLOW      │ app        ● ●     2 of 2 up                     200 ms slower
              n2        -    - │ log (3)    ★ ● ●   3 in sync, needs 2            ok
-         ▾ b           -    - │ pg         ● ★  ○  2 in sync, needs 1            200 ms slower
+         ▾ b           -    - │ pg ?       ● ★  ○  2 in sync, needs 1            200 ms slower
              n3        -    - │
              n4        -    - │ ★ leader  ● replica  ○ standby  (3) worst of 3 shards  ● in a
-         ▾ c           -    - │ Stop, Lose = how many services
-             n5        -    - ├── Now ───────────────────────────────────────────────────────────────────────────────
+         ▾ c           ?    - │ Stop, Lose = how many services  ? in doubt
+             n5        ?    - ├── Now ───────────────────────────────────────────────────────────────────────────────
              n6        -    - │ why: db: n1 is slow, and leads
          Shared               │      no failover starts while n1 answers within 1 s
            switch      2    - │      app: db is slower
@@ -1548,11 +1548,11 @@
         >▾ a           -    - │ db       ★●●  3 up, needs 2 4 s slower
              n1     SLOW      │ app      ●●   2 of 2 up     4 s slower
              n2        -    - │ log (3)  ★●●  needs 2       6 s slower
-         ▾ b           -    - │ pg       ●★ ○ see details   6 s slower
+         ▾ b           -    - │ pg ?     ●★ ○ see details   6 s slower
              n3     SLOW      │ ★ leader  ● replica  ○ standby  (3) worst of 3 shards
-             n4        -    - │ ● in a  Stop, Lose = how many services
-         ▾ c           -    - ├── Now ─────────────────────────────────────────────────
-             n5        -    - │ why:    db: n1 is slow, and leads
+             n4        -    - │ ● in a  Stop, Lose = how many services  ? in doubt
+         ▾ c           ?    - ├── Now ─────────────────────────────────────────────────
+             n5        ?    - │ why:    db: n1 is slow, and leads
              n6        -    - │         app: db is slower
          Shared               │         log: n1 is slow, and leads
            switch      2    - │         no failover starts while n1 answers within 9 s
@@ -1578,7 +1578,7 @@
              n1      node    SLOW
              n2      node       -    -
          ▸ b         az         -    -
-         ▸ c         az         -    -
+         ▸ c         az         ?    -
          Shared
            switch               2    -
            net                  -    -
@@ -1590,9 +1590,9 @@
             400 ms slower
           log (3)  ★●●  3 in sync, needs 2
             400 ms slower
-          pg       ●★ ○ 2 in sync, needs 1
+          pg ?     ●★ ○ 2 in sync, needs 1
             200 ms slower
-          ★ leader  ○ standby  (3) worst of 3 shards
+          (3) worst of 3 shards  ? in doubt
          ─ Now ───────────────────── 5 more lines ─
          why: db: n1 is slow, and leads
               no failover starts while n1 answers
@@ -1614,11 +1614,11 @@
         >▾ a        SLOW      │ db         ★ ● ●   3 up, needs 2                 400 ms slower
              n1        -    - │ app        ● ●     2 of 2 up                     400 ms slower
              n2        -    - │ log (3)    ★ ● ●   3 in sync, needs 2            400 ms slower
-         ▾ b           -    - │ pg         ● ★  ○  2 in sync, needs 1            200 ms slower
+         ▾ b           -    - │ pg ?       ● ★  ○  2 in sync, needs 1            200 ms slower
              n3        -    - │
              n4        -    - │ ★ leader  ● replica  ○ standby  (3) worst of 3 shards  ● in a
-         ▾ c           -    - │ Stop, Lose = how many services
-             n5        -    - ├── Now ───────────────────────────────────────────────────────────────────────────────
+         ▾ c           ?    - │ Stop, Lose = how many services  ? in doubt
+             n5        ?    - ├── Now ───────────────────────────────────────────────────────────────────────────────
              n6        -    - │ why: db: n1 is slow, and leads
          Shared               │      no failover starts while n1 answers within 1 s
            switch      2    - │      app: db is slower
@@ -1651,7 +1651,7 @@
          ▾ a           -    - │ db       ✕●●  2 up, needs 2 no spare    new leader
         >    n1     DEAD      │ app      ●●   2 of 2 up     ok
              n2        -    - │ log (3)  ✕★●  needs 2       no spare
-         ▾ b           3    - │ pg       ✕★ ● needs 1       degraded
+         ▾ b           3    - │ pg ?     ✕★ ● needs 1       degraded
              n3        3    - │ ★ leader  ● replica  ✕ dead  (3) worst of 3 shards
              n4        ?    - │ Stop, Lose = how many services  ? in doubt
          ▾ c           3    - ├── Now ─────────────────────────────────────────────────

@@ -825,6 +825,7 @@
         groups: service=local name=local replicas=2 live=2 leader=/b/db2 status=ok writes=yes reads=yes data=stale rpo_s=1 rto_s=0
         groups: service=quorum name=quorum replicas=2 live=2 leader=/b/db2 status=ok writes=yes reads=yes data=tail rpo_s=null rto_s=0
         groups: service=pg name=pg replicas=3 live=3 leader=/c/db3 status=ok writes=yes reads=yes data=stale rpo_s=30 rto_s=0
+        assumes: service=pg
       mentions: |
         pg 0 30min | local 1s 1s 90s | 1 1 2s | disk 2 1 1 0 0 | pg | local 1 2 | 1s | 1 2 | 1 2 | pg db1 | db3 30s 30min | local 90s
         30s 60s | 2s | 1s 1s | 2 db2 | db2 2 0 | pg 3 4 | local 1s 1s 0 | 1 1 0 | pg 2 1 30s 30s 10s | disk 2 1 1 0 0 | local 1 2 | 1 2

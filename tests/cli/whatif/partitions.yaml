@@ -59,11 +59,12 @@
         groups: service=pair name=pair replicas=2 live=1 leader=/a/n1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=45
         groups: service=observed name=observed replicas=3 live=2 leader=/a/n1 status=at-risk writes=yes reads=yes data=safe rpo_s=0
             rto_s=46
-        assumes: service=alone
-        assumes: service=pair times=2
+        assumes: service=pair
         assumes: service=pair run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type topics"
             setting=min.insync.replicas allowed=1
         assumes: service=observed run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
+        doubts: id=kafka-controllers service=pair reading=service
+            run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication" decides=true
     - run: whatif --verbose input.yaml cut n1 n2 and cut n1 n3 then join n1 n2 and join n1 n3
       exit: 0
       facts: |
@@ -77,10 +78,12 @@
         groups: service=alone name=alone replicas=3 live=3 leader=/b/n2 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         groups: service=pair name=pair replicas=2 live=2 leader=/a/n1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
         groups: service=observed name=observed replicas=3 live=3 leader=/a/n1 status=ok writes=yes reads=yes data=safe rpo_s=0 rto_s=0
+        doubts: id=kafka-controllers service=pair reading=service
+            run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication" decides=true
       mentions: |
         1 2 0 | observed 1 2 0 | 1 1 0 45s | fast 1 1 0 15s | pair 1 1 0 45s | alone 2 1 0 9s | ctl 3 2 0 0 | observed 1 2 | 2 | fast 1 3 2
-        pair 1 2 1 | alone 2 3 1 | pair 45s | 45s | fast 15s | 15s | alone 9s | 9s | n1 n2 n1 n3 7 | ctl 3 2 0 0 | 3 1 0 0 | 3 2 0 0
-        fast 3 1 0 0 | alone 3 1 0 0 | pair 2 1 0 0 | observed 2 2 0 0
+        pair 1 2 1 | alone 2 3 1 | pair 45s | 45s | fast 15s | 15s | alone 9s | 9s | n1 n2 n1 n3 pair | ctl 3 2 0 0 | 3 1 0 0 | 3 2 0 0
+        fast 3 1 0 0 | alone 3 1 0 0 | pair 2 1 0 0 | observed 2 2 0 0 | pair | 9092 | ctl ctl
       says: |
         losing one more can cause an outage
         detect the slow replica 45 s
@@ -100,8 +103,7 @@
         groups: service=pair name=pair replicas=2 live=1 leader=/a/n1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=9
         groups: service=observed name=observed replicas=3 live=2 leader=/a/n1 status=at-risk writes=yes reads=yes data=safe rpo_s=0
             rto_s=10
-        assumes: service=alone
-        assumes: service=pair times=2
+        assumes: service=pair
         assumes: service=one run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers"
             setting=broker.session.timeout.ms allowed=9000,absent
         assumes: service=two run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers"
@@ -115,11 +117,14 @@
         assumes: service=pair run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers"
             setting=broker.session.timeout.ms allowed=9000,absent
         assumes: service=observed run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
+        doubts: id=kafka-controllers service=pair reading=service
+            run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication" decides=true
       mentions: |
-        n2 6 7 | observed 1 2 2 0 10s | 1 2 2 0 9s | pair 1 1 1 0 9s | 1 2 1 0 9s | fast 1 2 1 0 9s | alone 1 2 1 0 9s | ctl 3 2 0 0 | 1 x
-        2 b | observed 2 3 1 | 2 3 1 | pair 1 2 1 | fast 2 3 1 | alone 2 3 1 | observed 10s | 9s 1s | pair fast alone 9s | 9s
+        n2 pair | observed 1 2 2 0 10s | 1 2 2 0 9s | pair 1 1 1 0 9s | 1 2 1 0 9s | fast 1 2 1 0 9s | alone 1 2 1 0 9s | ctl 3 2 0 0
+        1 x ctl fast alone observed | pair | 2 b | observed 2 3 1 | 2 3 1 | pair 1 2 1 | fast 2 3 1 | alone 2 3 1 | pair | 9092 | ctl ctl
+        observed 10s | 9s 1s | pair fast alone 9s | 9s
       says: |
-        pause: if n2 is isolated, 6 of 7 services pause.
+        unknown: can't tell what happens if n2 is isolated; pair is in doubt.
         side 1: 2 in sync
         a standby replaced a voter
         this assumes that the larger side of the partition keeps the service
@@ -142,8 +147,7 @@
         groups: service=pair name=pair replicas=2 live=1 leader=/b/n2 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=9
         groups: service=observed name=observed replicas=3 live=2 leader=/b/n2 status=at-risk writes=yes reads=yes data=safe rpo_s=0
             rto_s=10
-        assumes: service=alone
-        assumes: service=pair times=2
+        assumes: service=pair
         assumes: service=one run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
         assumes: service=one run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers"
             setting=broker.session.timeout.ms allowed=9000,absent
@@ -162,10 +166,12 @@
         assumes: service=pair run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers"
             setting=broker.session.timeout.ms allowed=9000,absent
         assumes: service=observed run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
+        doubts: id=kafka-controllers service=pair reading=service
+            run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication" decides=true
       mentions: |
-        n1 6 7 | observed 2 2 2 0 10s | 2 2 2 0 9s | pair 2 1 1 0 9s | 2 2 1 0 9s | fast 2 2 1 0 9s | alone 2 2 1 0 9s | ctl 3 2 0 0 | 1
-        2 b x | observed 2 3 1 | 2 3 1 | pair 1 2 1 | fast 2 3 1 | alone 2 3 1 | observed 10s | 9s 1s | pair fast alone 9s | 9s | 6 n2
-        n2 6 0
+        n1 pair | observed 2 2 2 0 10s | 2 2 2 0 9s | pair 2 1 1 0 9s | 2 2 1 0 9s | fast 2 2 1 0 9s | alone 2 2 1 0 9s | ctl 3 2 0 0 | 1
+        2 b x ctl fast alone observed | pair | observed 2 3 1 | 2 3 1 | pair 1 2 1 | fast 2 3 1 | alone 2 3 1 | pair | 9092 | ctl ctl
+        observed 10s | 9s 1s | pair fast alone 9s | 9s | 6 n2 | n2 6 0
     - run: whatif --verbose input.yaml cut n1 n2 and cut n2 x
       exit: 0
       facts: |
@@ -183,8 +189,7 @@
         groups: service=pair name=pair replicas=2 live=1 leader=/a/n1 status=at-risk writes=yes reads=yes data=safe rpo_s=0 rto_s=45
         groups: service=observed name=observed replicas=3 live=2 leader=/a/n1 status=at-risk writes=yes reads=yes data=safe rpo_s=0
             rto_s=10
-        assumes: service=alone
-        assumes: service=pair times=2
+        assumes: service=pair
         assumes: service=one run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers"
             setting=broker.session.timeout.ms allowed=9000,absent
         assumes: service=two run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type brokers"
@@ -194,11 +199,14 @@
         assumes: service=pair run="kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type topics"
             setting=min.insync.replicas allowed=1
         assumes: service=observed run="grep -h 'acks = ' LOG" setting=acks allowed=-1,all
+        doubts: id=kafka-controllers service=pair reading=service
+            run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication" decides=true
       mentions: |
-        n1 n2 n2 x 6 7 | pair 1 1 0 45s | observed 2 2 0 10s | 2 2 0 9s | alone 2 1 0 45s | 2 1 0 9s | fast 2 1 0 9s | ctl 3 2 0 0
-        pair 1 2 1 | observed 2 3 1 | alone fast 2 3 1 | 2 3 1 | pair alone 45s | 45s | observed 10s | 9s 1s | fast 9s | 9s
+        n1 n2 n2 x pair | pair 1 1 0 45s | observed 2 2 0 10s | 2 2 0 9s | alone 2 1 0 45s | 2 1 0 9s | fast 2 1 0 9s | ctl 3 2 0 0
+        pair 1 2 1 | observed 2 3 1 | alone fast 2 3 1 | 2 3 1 | pair | 9092 | ctl ctl | pair alone 45s | 45s | observed 10s | 9s 1s
+        fast 9s | 9s
       says: |
-        pause: after 'cut n1 n2 and cut n2 x', 6 of 7 services pause.
+        unknown: can't tell what happens after 'cut n1 n2 and cut n2 x'; pair is in doubt.
         kafka-configs.sh --bootstrap-server HOST:9092 --describe --all --entity-type topics
 
 - name: semisync-link

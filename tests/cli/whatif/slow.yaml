@@ -277,6 +277,7 @@
         assumes: service=pg run="patronictl show-config" setting=synchronous_mode_strict allowed=false,absent
         doubts: id=kafka-controllers service=log reading=service
             run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
+        doubts: id=sync-standby service=pg reading=value
         doubts: id=postgres-patroni-sync-etcd service=pg reading=service run="etcdctl member list -w json"
       mentions: |
         db 2 2 | log p0 2 2 | pg 2 1 | n6 | n3 n5
@@ -314,6 +315,7 @@
         cannot: domain=/b/n4 service=log name=p2 loss=stopped
         doubts: id=kafka-controllers service=log reading=service
             run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication" decides=true
+        doubts: id=sync-standby service=pg reading=value
         doubts: id=postgres-patroni-sync-etcd service=pg reading=service run="etcdctl member list -w json"
       mentions: |
         1 5 1 | 1 n5 db log | log | 9092 | n1 n3 | n2 n4 log

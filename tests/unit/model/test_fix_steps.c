@@ -30,6 +30,7 @@ struct example {
 	const char *expected; /* for each step, with "; " between them */
 	const char *down[2];
 	const char *key, *value; /* a setting that changes as well */
+	bool rewinds;            /* so does use_pg_rewind */
 };
 
 typedef void describe_fn(struct strbuf *sb, const struct fix_step *step);
@@ -56,7 +57,7 @@ static struct advice fix_of(struct arena *arena, const struct model *m, const st
 	struct replica_edit *edits = arena_alloc(arena, MOST_EDITS * sizeof(*edits));
 	bool *needs_new_machine = arena_alloc(arena, MOST_EDITS * sizeof(*needs_new_machine));
 	bool *is_down = arena_alloc(arena, m->ndomains * sizeof(*is_down));
-	struct setting_edit *setting = arena_alloc(arena, sizeof(*setting));
+	struct setting_edit *setting = arena_alloc(arena, 2 * sizeof(*setting));
 	size_t n = 0;
 
 	ARRAY_EACH(edit, e->edits, MOST_EDITS) {
@@ -71,7 +72,9 @@ static struct advice fix_of(struct arena *arena, const struct model *m, const st
 			is_down[loaded_domain(m, *name)] = true;
 	if (e->key)
 		assert_true(setting_edit_of(0, e->key, e->value, NULL, setting));
-	return (struct advice){m, .change = {edits, n, setting, e->key != NULL},
+	if (e->rewinds)
+		assert_true(setting_edit_of(0, "use_pg_rewind", "true", NULL, setting + 1));
+	return (struct advice){m, .change = {edits, n, setting, (e->key != NULL) + e->rewinds},
 	                       .needs_new_machine = needs_new_machine,
 	                       .is_down = e->down[0] ? is_down : NULL};
 }
@@ -197,7 +200,8 @@ static void a_step_that_is_no_plain_move__makes_the_list_unknown(void **state)
 	     {{"n2", "n5"}},
 	     "unknown; unknown",
 	     .key = "system",
-	     .value = "postgres-patroni-strict"},
+	     .value = "postgres-patroni-strict",
+	     .rewinds = true},
 	};
 
 	(void)state;

@@ -17,9 +17,10 @@
 #define SERVICE(fields) THREE_AZS "services: {s: {" fields "}}\n"
 #define KAFKA(fields) SERVICE("system: kafka, " fields ", replicas: [a1, b1, c1]")
 
-#define TWO_AND_A_HALF "faultline: 1\nlevels: [dc, node]\n" \
+#define TWO_AND_A_HALF \
+	"faultline: 1\nlevels: [dc, node]\n" \
 	"topology: {one: [b1, b2, b3, k1, k2], two: [b4, b5, b6, k3, k4], half: [k5]}\n" \
-	"services: {s: {system: kafka-observers, needs: {controllers: freeze}, replicas: " \
+	"services: {s: {system: kafka-observers, min_insync: 3, needs: {controllers: freeze}, replicas: " \
 	"[b1, b2, b4, b5, {at: b3, role: standby}, {at: b6, role: standby}]}, " \
 	"controllers: {system: kraft, replicas: [k1, k2, k3, k4, k5]}}\n"
 #define OBSERVERS " (Confluent Platform, Multi-Region Clusters)"

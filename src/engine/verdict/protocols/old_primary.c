@@ -12,6 +12,9 @@
  *
  * Rules 1 and 3 also hold where a person rebuilds the old primary as a standby. That takes a copy
  * of its successor, so one that returns behind a partition hasn't been rebuilt.
+ *
+ * With `old_leader: diverged`, as in Patroni without pg_rewind (rewind.py), a fenced primary that
+ * crashed or was cut off has writes that its successor lacks. It never streams from that again.
  */
 #include "engine/verdict/protocols/protocols_p.h"
 #include "engine/verdict/replicas/before_step_p.h"
@@ -130,13 +133,38 @@ static void note_if_replaced(const struct replica_states *r, uint16_t leader,
 		settled->notes[leader] |= NOTE_OLD_LEADER;
 }
 
+static bool can_diverge(const struct semantics *sem)
+{
+	return sem->old_leader == OLD_LEADER_DIVERGED && sem->has_leader &&
+	       sem->fencing == FENCING_QUORUM;
+}
+
+bool has_diverged(const struct replica_states *r, uint16_t i)
+{
+	return r->notes[i] & NOTE_OLD_LEADER && can_diverge(r->class->sem);
+}
+
+static void note_if_diverged(const struct replica_states *r, struct settled *settled)
+{
+	const uint16_t old = r->before->config.leader;
+	const bool is_cut_off = !is_marked(r->faults_marked[old]) &&
+	                        !reaches(r, settled->config.leader, old);
+
+	if (!leads_a_side(settled, old) && (r->faults_marked[old] & GONE_LOST || is_cut_off))
+		settled->notes[old] |= NOTE_OLD_LEADER;
+}
+
 void note_old_primaries(const struct replica_states *r, struct settled *settled)
 {
-	if (!can_return_as_primary(r->class->sem))
+	if (can_diverge(r->class->sem)) {
+		note_if_diverged(r, settled);
+	} else if (can_return_as_primary(r->class->sem)) {
+		note_if_replaced(r, r->before->config.leader, settled);
+		ARRAY_EACH(side, r->before->other_sides, r->before->nother_sides)
+			note_if_replaced(r, side->leader, settled);
+	} else {
 		return;
-	note_if_replaced(r, r->before->config.leader, settled);
-	ARRAY_EACH(side, r->before->other_sides, r->before->nother_sides)
-		note_if_replaced(r, side->leader, settled);
+	}
 	if (settled->nother_sides || !is_live(settled->faults, settled->config.leader))
 		return;
 	for (uint16_t i = 0; i < r->class->n; i++)

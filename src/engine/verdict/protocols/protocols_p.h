@@ -103,6 +103,8 @@ static inline bool restarts_as_leader(const struct semantics *sem)
 void start_old_primaries(struct serving *sv);
 /* Returns whether the primary starts without persistence, and nobody has replaced it. */
 bool redis_primary_starts_empty(const struct serving *sv);
+/* Returns whether the replica is a replaced primary that can't follow its successor. */
+bool has_diverged(const struct replica_states *r, uint16_t i);
 /* Updates NOTE_OLD_LEADER. Call it after all sides have settled. */
 void note_old_primaries(const struct replica_states *r, struct settled *settled);
 

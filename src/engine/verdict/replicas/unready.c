@@ -162,7 +162,7 @@ static uint8_t find_waits(struct replica_states *r, struct restart_rule rule, ui
 		return 0;
 	if (waits_for_dependency(r, i))
 		waits |= UNREADY_STARTING;
-	if (waits_for_restart(r, rule, i))
+	if (waits_for_restart(r, rule, i) || has_diverged(r, i))
 		waits |= UNREADY_WAITING;
 	if (r->class->sem->returns_without == WITHOUT_VOTE && vault_stays_sealed(r, i))
 		waits |= UNREADY_WAITING;

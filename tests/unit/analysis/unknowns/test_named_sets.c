@@ -270,29 +270,29 @@ static void a_service_that_some_unknowns_do_not_reach__is_not_tried_with_the_res
 	                 work_to_clear_first_service(BESIDE_OTHER));
 }
 
-/* The first topic goes on without the controllers, which are on the three brokers. */
-#define TOPICS \
+/* The primaries go on without their sentinels, which are on the three servers of each. */
+#define CACHES \
 	ZONES \
-		"  log: {system: kafka, min_insync: 1, replicas: [a1]}\n" \
-		"  wide: {system: kafka, min_insync: 1, replication_factor: 3, replicas: [a1, b1, c1]}\n" \
-		"  web: {system: stateless, replicas: [x1, x2]}\n" DOUBTS
+	"  log: {system: redis-sentinel, replicas: [a1, b1, c1]}\n" \
+	"  wide: {system: redis-sentinel, replicas: [a1, c1, b1]}\n" \
+	"  web: {system: stateless, replicas: [x1, x2]}\n" DOUBTS
 
 static void an_unlisted_quorum__is_a_doubt_of_its_users_if_an_unknown_machine_ends_it(void **state)
 {
-	static const char of_both[] = "+down-c1: log wide; +kafka-controllers of log: log wide";
+	static const char of_both[] = "+down-c1: log wide; +redis-sentinel-sentinels of log: log wide";
 
 	(void)state;
-	assert_doubts(TOPICS DOWN("c1"), "drain b1", of_both);
-	assert_doubts_of(0, TOPICS DOWN("c1"), "drain b1",
-	                 "+down-c1: log; +kafka-controllers of log: log");
+	assert_doubts(CACHES DOWN("c1"), "drain b1", of_both);
+	assert_doubts_of(0, CACHES DOWN("c1"), "drain b1",
+	                 "+down-c1: log; +redis-sentinel-sentinels of log: log");
 	/* it keeps its majority */
-	assert_doubts(TOPICS DOWN("c1"), "drain x1", "");
-	assert_doubts(TOPICS DOWN("b1"), "drain b1", "");
+	assert_doubts(CACHES DOWN("c1"), "drain x1", "");
+	assert_doubts(CACHES DOWN("b1"), "drain b1", "");
 	/* it ends without any unknown machine */
-	assert_doubts_of(0, TOPICS DOWN("x1"), "drain b1 c1", "");
-	assert_doubts_of(0, TOPICS DOWN("c1"), "drain b1 c1", "");
-	/* the topic has stopped anyway */
-	assert_doubts_of(0, TOPICS DOWN("c1"), "drain a1", "");
+	assert_doubts_of(0, CACHES DOWN("x1"), "drain b1 c1", "");
+	assert_doubts_of(0, CACHES DOWN("c1"), "drain b1 c1", "");
+	/* it has stopped anyway */
+	assert_doubts_of(0, CACHES DOWN("c1"), "stop log then drain b1", "");
 }
 
 /* Returns whether the first service is in doubt for a question about some targets, or about all. */
@@ -311,8 +311,8 @@ static bool is_first_in_doubt(const char *yaml, const char *actions, uint8_t tar
 static void an_unlisted_quorum__is_no_doubt_about_a_target_that_holds_without_it(void **state)
 {
 	(void)state;
-	assert_true(is_first_in_doubt(TOPICS DOWN("c1"), "drain b1", 0));
-	assert_false(is_first_in_doubt(TOPICS DOWN("c1"), "drain b1", 1 << TARGET_WRITES));
+	assert_true(is_first_in_doubt(CACHES DOWN("c1"), "drain b1", 0));
+	assert_false(is_first_in_doubt(CACHES DOWN("c1"), "drain b1", 1 << TARGET_WRITES));
 }
 
 /* ---- partitions ---- */

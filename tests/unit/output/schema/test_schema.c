@@ -172,7 +172,7 @@ static void what_a_system_is_like__lends_it_its_parameters(void **state)
 
 	(void)state;
 	assert_string_equal(p[0].name, "min_insync");
-	assert_string_equal(p[0].value, "3");
+	assert_string_equal(p[0].value, "1");
 	assert_null(p[0].choices);
 	while (p->name && strcmp(p->name, "unclean_leader_election"))
 		p++;
