@@ -50,7 +50,7 @@
   not_text: ['\(masters\)']
 
 - name: own-quorum-two-indexes
-  why: Indexes that share a node are one cluster of three nodes.
+  why: Indexes that share a node are probably one cluster of three nodes, but two clusters can share a machine.
   yaml: |
     faultline: 1
     levels: [az, node]
@@ -58,9 +58,13 @@
     services:
       logs: {system: elasticsearch, replicas: [n1, n2]}
       shop: {system: elasticsearch, replicas: [n2, n3]}
-  run: can FILE drain n2
-  exit: 0
-  text: ['(?m)^yes:']
+  steps:
+    - run: can FILE drain n2
+      exit: 1
+      text: ["^no: can't tell", 'shares its masters']
+    - run: can FILE drain n2 --assume elasticsearch-own-cluster
+      exit: 0
+      text: ['(?m)^yes:']
 
 - name: zone-unaware-1
   why: >-

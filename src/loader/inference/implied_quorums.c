@@ -86,6 +86,10 @@ static void find_clusters(const struct loader *l, lacking_list *all)
 		    (all->at[i].premise->runs_in != RUNS_IN_HOSTS && has_stated_voters(l, &all->at[i])))
 			continue;
 		for (size_t r = b->first_replica.at[s->first_shard]; r < end_of_replicas_read(b, s); r++) {
+			/* a host is in only one cluster, but a rack can have hosts of several */
+			if (all->at[i].premise->runs_in == RUNS_IN_HOSTS &&
+			    !domain_is_machine_or_part(b->model, b->replicas.at[r]))
+				continue;
 			uint32_t first = table_find_or_add(&first_on_machine, hash + b->replicas.at[r], i);
 
 			join_clusters(all, i, first);
@@ -207,6 +211,36 @@ static void add_unknown_about_nodes(struct loader *l, const struct lacking_servi
 	vec_push(&l->unknowns, d);
 }
 
+/* Doubts that a service shares its quorum: two clusters can have a machine in common. */
+static void suspect_own_cluster(struct loader *l, const struct lacking_service *lacking,
+                                uint32_t shared_size)
+{
+	const struct service *s = &l->services.at[lacking->service];
+	const struct system_premise *p = lacking->premise;
+	struct model *m = l->builder.model;
+	CLEANUP(quorum_members_release) struct quorum_members own = {.voters = 0};
+
+	add_members_of(l, lacking, &own);
+	if (own.places.len == shared_size || has_imported_shards(l, s))
+		return;
+	struct unknown d = system_unknown(l, find_system(l, s->sem.system, s->pos), lacking->service,
+	                                  "own-cluster");
+
+	d.interpretation = INTERPRET_SERVICE;
+	d.is_plausible = true;
+	d.need = (struct suspected_need){NO_SERVICE, (uint32_t)own.places.len, .mode = premise_mode(p)};
+	d.text = arena_printf(&m->arena,
+	                      "the file doesn't say whether %s shares its %s with the "
+	                      "services on its machines",
+	                      str_text(m->strings, s->name), p->service.text);
+	d.assumes = arena_printf(&m->arena, "a majority of %s", p->service.text);
+	d.worse = "it is a cluster of its own";
+	d.fix = arena_printf(&m->arena, "add them with the system %s, and needs: {%s: %s}",
+	                     p->system.text, p->service.text, p->mode.text);
+	d.pos = s->pos;
+	vec_push(&l->unknowns, d);
+}
+
 /* Adds the quorum of the `n` services of a cluster, unless they can't be all of it. */
 static void add_quorum(struct loader *l, const struct lacking_service *cluster, size_t n)
 {
@@ -227,6 +261,8 @@ static void add_quorum(struct loader *l, const struct lacking_service *cluster, 
 		add_quorum_need(l, lacking, quorum, premise_mode(lacking->premise));
 		if (has_stated_voters(l, lacking) || (p->runs_in == RUNS_IN_NODES && size > 1))
 			add_unknown_about_nodes(l, lacking, quorum, size);
+		if (n > 1)
+			suspect_own_cluster(l, lacking, size);
 	}
 }
 
@@ -378,19 +414,6 @@ static bool has_few_masters(const struct loader *l, const struct lacking_service
 	       l->services.at[lacking->service].nshards < FEWEST_MASTERS;
 }
 
-/* Services with few shards can be parts of one cluster, if they have enough together. */
-static void suspect_elections(struct loader *l, const lacking_list *all)
-{
-	uint32_t masters = 0;
-
-	VEC_EACH(lacking, all)
-		if (has_few_masters(l, lacking))
-			masters += l->services.at[lacking->service].nshards;
-	VEC_EACH(lacking, all)
-		if (masters < FEWEST_MASTERS && has_few_masters(l, lacking))
-			suspect_election(l, lacking);
-}
-
 void add_implied_quorums(struct loader *l)
 {
 	CLEANUP(vec_release) lacking_list all = {0};
@@ -404,7 +427,9 @@ void add_implied_quorums(struct loader *l)
 		if (p)
 			vec_push(&all, (struct lacking_service){i, p, (uint32_t)all.len});
 	}
-	suspect_elections(l, &all);
+	VEC_EACH(lacking, &all)
+		if (has_few_masters(l, lacking))
+			suspect_election(l, lacking);
 	find_clusters(l, &all);
 	for (size_t first = 0, end = 0; first < all.len; first = end) {
 		while (end < all.len && all.at[end].cluster == all.at[first].cluster)
