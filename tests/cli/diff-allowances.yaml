@@ -213,6 +213,8 @@
     edited 0 's/single,/& restore: 24h,/'
     says 'app  *recovery if a fails'
     edited 1 's/single,/& restore: 72h,/'
+    says 'is worse'
+    lacks 'needs this\|is enough'
     change old.yaml 's/single,/& restore: 4h,/'
     edited 1 's/restore: 4h/restore: 24h/'
 

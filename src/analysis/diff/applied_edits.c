@@ -202,6 +202,13 @@ static void application_release(struct application *x)
 	free_all(x->is_wanted, x->settings.at);
 }
 
+/* A stated time may settle a doubt, but that doesn't make its value needed. It is only a fact. */
+static bool may_be_applied(const struct diff *d, const struct edited_setting *s)
+{
+	return !text_is_any_of(s->key, "lag", "every", "operator", "promote", "restore") &&
+	       (diff_names_system(d, s->service) || !diff_removes_protection(d, s->service));
+}
+
 /* Finds the services and settings to try. Calling a database stateless is no fact or fix. */
 static struct application list_suspects(struct diff *d)
 {
@@ -220,8 +227,7 @@ static struct application list_suspects(struct diff *d)
 	VEC_EACH(s, &x.settings)
 		if (text_is_any_of(s->key, "system", "like") && diff_names_system(d, s->service))
 			s->need = SETTING_ASSUMED;
-	VEC_KEEP(s, &x.settings,
-	         diff_names_system(d, s->service) || !diff_removes_protection(d, s->service));
+	VEC_KEEP(s, &x.settings, may_be_applied(d, s));
 	return x;
 }
 
