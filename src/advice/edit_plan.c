@@ -196,19 +196,19 @@ static const struct open_problem **find_reasons(const struct plan_job *job)
 /* Puts the services first whose fixes end an outage. */
 static void order_by_urgency(struct plan_job *job)
 {
-	struct ranked_service {
+	struct urgent_service {
 		struct ranked_change ranked;
 		uint32_t service;
 	};
 	CLEANUP(free_pointer) const struct open_problem **reasons = find_reasons(job);
-	CLEANUP(vec_release) VEC(struct ranked_service) all = {0};
+	CLEANUP(vec_release) VEC(struct urgent_service) all = {0};
 
 	VEC_EACH(v, &job->changed) {
 		const bool is_urgent = reasons[*v] && reasons[*v]->fault->ailment == AILMENT_OUTAGE;
 		const struct ranked_change ranked = {is_urgent ? TASK_ENDS_OUTAGE : TASK_HELPS,
 		                                     change_of_draft(&job->services[*v].fix)};
 
-		vec_push(&all, (struct ranked_service){ranked, *v});
+		vec_push(&all, (struct urgent_service){ranked, *v});
 	}
 	sort_by_urgency(job->adviser.m, all.at, all.len, sizeof(*all.at));
 	for (size_t i = 0; i < all.len; i++)

@@ -413,6 +413,18 @@ static bool is_uncovered_doubt(const struct trial *after, const struct open_prob
 	       p->service != NO_SERVICE && !find_problem(after->base, p->key);
 }
 
+/* "Stays down" adds nothing to the outage of the same service. */
+static bool only_repeats_outage(const struct trial *after, const struct open_problem *p)
+{
+	if (p->fault->limit != LIMIT_RTO || p->fault->time != DURATION_NONE)
+		return false;
+	VEC_EACH(other, &after->problems)
+		if (other->service == p->service && other->severity == SEVERITY_ERROR && other->fault &&
+		    other->fault->ailment == AILMENT_OUTAGE && !other->fault->limit)
+			return true;
+	return false;
+}
+
 /* Lists the errors that all changes together leave, unless they are ignored, and the new doubts. */
 static void list_remaining_misses(struct check_advice *c, struct fix_plan *plan)
 {
@@ -420,7 +432,8 @@ static void list_remaining_misses(struct check_advice *c, struct fix_plan *plan)
 
 	VEC_EACH(p, &after->problems) {
 		const struct goal *goal = planning_goal(&c->planning, p->key);
-		const bool is_miss = p->severity == SEVERITY_ERROR && p->fault;
+		const bool is_miss = p->severity == SEVERITY_ERROR && p->fault &&
+		                     !only_repeats_outage(after, p);
 
 		if ((!is_miss && !is_uncovered_doubt(after, p)) || (goal && !goal->is_wanted))
 			continue;

@@ -46,7 +46,7 @@ static void list_missed(const struct model *m, struct work_limit *limit, struct 
 	engine_free(e);
 }
 
-/* Moves that can't be written into the text are still worth knowing, so they are made without it. */
+/* Moves that the text can't have are still worth knowing, so they are made without it. */
 static void make_moves(struct adviser *adviser, const edit_list *moves, struct changed_model *ret)
 {
 	static const struct model_text no_text;

@@ -57,7 +57,7 @@ static struct lacking_domains lacking_for_moves(struct adviser *adviser,
 
 /* ---- domains for any fix ---- */
 
-/* Describes a fix by its settings and its arbiter. Its places may be domains that don't exist yet. */
+/* Describes a fix by its settings and its arbiter. Its places may not exist yet. */
 static void describe_use_of_domains(struct arena *arena, const struct model *m,
                                     const struct trial *fix, struct lacking_domains *ret)
 {
@@ -77,7 +77,7 @@ static void describe_use_of_domains(struct arena *arena, const struct model *m,
 		}
 }
 
-/* Returns whether the problem has a fix for an adviser whose topology has grown, and describes it. */
+/* Returns whether the problem has a fix in a topology that has grown, and describes it. */
 static bool has_fix(struct adviser *grown, struct fix_question q, struct arena *arena,
                     struct lacking_domains *ret)
 {

@@ -78,16 +78,16 @@ static const struct requirement_result *find_uncertain_result(const struct check
 }
 
 /* Returns a service's finding, or else a doubt that another one or the file reports for it. */
-static const struct diag *find_reason(const struct plan_job *job, const struct checked_edit *c,
+static const struct diag *find_reason(const struct checked_edit *c,
                                       const struct diag *const *findings, uint32_t service)
 {
 	const struct requirement_result *r = find_uncertain_result(c, service);
 
 	if (findings[service] || !r)
 		return findings[service];
-	if (r->reported_for < job->nservices && findings[r->reported_for] &&
-	    finding_is_doubt(findings[r->reported_for]))
-		return findings[r->reported_for];
+	DIAG_EACH(d, &c->findings)
+		if (d->service && finding_is_doubt(d) && owner_of_finding(c->model, d) == r->reported_for)
+			return d;
 	DIAG_EACH(d, &c->findings)
 		if (!d->service && finding_is_doubt(d))
 			return d;
@@ -153,7 +153,7 @@ static bool leave_out_unmet(struct plan_job *job, const struct checked_edit *aft
 
 		if (own->state != TO_BE_MET || (!new[v] && meets_new_requirement(after, &own->requirement)))
 			continue;
-		const struct diag *d = new[v] ? new[v] : find_reason(job, after, all, v);
+		const struct diag *d = new[v] ? new[v] : find_reason(after, all, v);
 		const struct left_out_service one = describe_left_out(job, after->model, v,
 		                                                      without_plan(job, d), &lacks_machine);
 
@@ -277,7 +277,7 @@ static void list_remaining(struct plan_job *job, const struct checked_edit *afte
 	bool unused;
 
 	for (uint32_t v = 0; v < job->nservices; v++) {
-		const struct diag *d = find_reason(job, after, findings, v);
+		const struct diag *d = find_reason(after, findings, v);
 		const bool is_unmet = (d && (d->fault || finding_is_doubt(d) ||
 		                             d->severity == SEVERITY_ERROR)) ||
 		                      find_uncertain_result(after, v);

@@ -107,7 +107,9 @@ static enum regression_kind name_new_outage(const struct compared_event *e)
 		return now->missing.flags & SHARD_CONFLICTS ? REGRESSION_CONFLICTS : REGRESSION_SPLIT_BRAIN;
 	if (!health_is_outage(now->requests))
 		return REGRESSION_SOME_FAIL;
-	return before->requests >= HEALTH_READ_ONLY ? REGRESSION_NO_READS : REGRESSION_STOPS;
+	if (before->requests < HEALTH_READ_ONLY)
+		return REGRESSION_STOPS;
+	return now->requests == HEALTH_STALE_READS ? REGRESSION_STALE_READS : REGRESSION_NO_READS;
 }
 
 /* Returns the amount of a harm, or 0 if another kind says it better. */

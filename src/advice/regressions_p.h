@@ -19,7 +19,8 @@ enum regression_kind {
 	REGRESSION_RISKS_ALL,
 	REGRESSION_RISKS_PART,
 	REGRESSION_STOPS,
-	REGRESSION_NO_READS, /* writes stopped before, too */
+	REGRESSION_NO_READS,    /* writes stopped before, too */
+	REGRESSION_STALE_READS, /* likewise */
 	REGRESSION_SOME_FAIL,
 	/* these have amounts */
 	REGRESSION_LOSES_WRITES,

@@ -102,7 +102,7 @@
         doubts: id=kafka-controllers service=log reading=service
             run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
       mentions: |
-        6 6 | 1 log | 2 b log | 3 c log | 4 d log | 5 e log | 6 f log | log 1
+        6 6 | 1 log | 2 b log | 3 c log | 4 d log | 5 e log | 6 f log | log
       says: |
         producers wait for all in-sync replicas, with acks=all
     - run: can input.yaml drain r1
@@ -114,7 +114,7 @@
         doubts: id=kafka-controllers service=log reading=service
             run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
       mentions: |
-        log 2 2 | log 1 | log
+        log 2 2 | log | log
 
 - name: batches-text
   files:

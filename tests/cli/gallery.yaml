@@ -458,7 +458,6 @@
                                cost: the hook faultline-no-worse refuses a lower requirement
 
           missed:  'online-banking' stops if fra fails
-                   'online-banking' stays down if fra fails
 
 - name: gallery-gke-shop
   why: A whole company's setup. Read expected.out as its author would, after any change of wording.
@@ -857,12 +856,12 @@
                               etcdctl endpoint health
                        keep a copy of each survivor's data
 
-          Step  Action                                    Loses                Done after
-          1     force a quorum of ceph-mon on pve3        what survivors lack  30 min 1 s
+          Step  Action                                    Loses                    Done after
+          1     force a quorum of ceph-mon on pve3        writes not copied there  30 min 1 s
                   risk:    the loss has no limit, but is small if a survivor was keeping up
                   source:  Ceph documentation, Removing Monitors from an Unhealthy Cluster
 
-                force a quorum of k3s on pve3             what survivors lack  30 min 1 s
+                force a quorum of k3s on pve3             writes not copied there  30 min 1 s
                   risk:    the loss has no limit, but is small if a survivor was keeping up
                   how:     with all survivors stopped, copy DATA/member/snap/db of the freshest to each of them, as the same FILE
                            on each, move the data directory aside, and restore FILE (3.4: with etcdctl); MEMBERS is NAME=URL,NAME=URL for all of them:
@@ -873,12 +872,12 @@
                              etcdctl endpoint health
                   source:  etcd documentation, Disaster recovery
 
-                recreate pihole on pve3                   nothing              30 min 8 s
-          2     lower the quorum of ceph-pool             nothing              1 h
+                recreate pihole on pve3                   nothing                  30 min 8 s
+          2     lower the quorum of ceph-pool             nothing                  1 h
                   risk:    new writes have fewer copies
                   source:  Ceph documentation, Pools, min_size
 
-          3     force a quorum of home-assistant on pve3  nothing              1 h 32 min
+          3     force a quorum of home-assistant on pve3  nothing                  1 h 32 min
                   source:  Proxmox VE Administration Guide, Cluster Manager
 
           then:     ceph-mon, pihole and home-assistant  rebuild the old members before clients can reach them

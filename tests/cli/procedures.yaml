@@ -20,7 +20,7 @@
       db: {system: mongodb, replicas: [a1, a2, {at: b1, role: hidden}]}
   run: revive FILE kill a
   exit: 0
-  text: ['force a quorum of db on b1 +what survivors lack', 'no limit', 'hidden: false']
+  text: ['force a quorum of db on b1 +writes not copied there', 'no limit', 'hidden: false']
 
 - name: procedures-mongodb-only-arbiter
   why: An arbiter has no data.

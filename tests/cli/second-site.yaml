@@ -1064,7 +1064,7 @@
       text:
         - "'bucket-missed' may lose up to 15 min"
         - "'dump-missed' may lose up to 24 h"
-        - "bucket-met that Replication Time Control"
+        - "bucket-met assumes that Replication Time Control"
         - "how often dump-met is backed up"
 
 - name: second-site-whole-cluster-takes-over

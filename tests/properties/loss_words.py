@@ -100,7 +100,7 @@ class SameWords:
         """A loss that only the plan would cause is in its column Loses, or on the line `gone`."""
         def line(label: str) -> str:
             return first_match(rf"\b{service}\b(.*)", " \n".join(re.findall(rf"(?m)^  {label}:(.*(?:\n   .*)*)", text)))
-        cost = first_match(rf"^  [\d ] .*\b{service}\b.*?  +(up to {TIME}|what survivors lack|writes since)", text)
+        cost = first_match(rf"^  [\d ] .*\b{service}\b.*?  +(up to {TIME}|writes not copied there|writes since)", text)
         return line("data") or line("gone") and "may lose all" or cost and "may lose " + (cost if "up to" in cost else "writes")
 
     @staticmethod

@@ -91,7 +91,7 @@ def reads(program):
 def zero_lag(program):
     file = placement(program, "system: primary-standby, lag: 0s, survive: {data: [site]}", 2)
     for command, *words in ("check",), ("worst",), ("revive", "kill", "n1"), ("whatif", "kill", "n1", "--verbose"):
-        check_text(program.run(command, file, *words)[1], ["in-flight writes"], [r"(by|up to) 0\b", "survivors lack"])
+        check_text(program.run(command, file, *words)[1], ["in-flight writes"], [r"(by|up to) 0\b", "not copied there"])
     check_text(whatif(program, file, "kill n1 then accept db"), ["LOST in-flight writes"], [])
     check_text(whatif(program, file, "kill n2 then kill n1 and heal n2 then accept db"), ["LOST writes"], [])
 

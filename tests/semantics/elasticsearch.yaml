@@ -385,7 +385,7 @@
       logs: {system: elasticsearch, replication_factor: 2, replicas: [e1, e2, e3, e4, e5, e6]}
   run: can FILE drain rack-2
   exit: 1
-  text: ["^no: can't tell", 'unknown: .*no rack has more than 1 copy', 'write ''cluster.routing.allocation.awareness.attributes: rack''']
+  text: ["^no: can't tell", 'unknown: .*spreads its copies over racks', 'write ''cluster.routing.allocation.awareness.attributes: rack''']
 
 - name: elasticsearch-copies-in-one-rack
   why: 'The neighbor: spread says that a rack can have both copies.'

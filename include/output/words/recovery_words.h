@@ -7,7 +7,7 @@
 
 /* ---- recovery_words.c ---- */
 
-/* Adds "up to 1 s" or "what survivors lack". */
+/* Adds "up to 1 s" or "writes not copied there". */
 void sb_add_recovery_loss(struct strbuf *sb, struct recovery_loss loss);
 /* Adds "loses up to 1 s". */
 void sb_add_cost(struct strbuf *sb, struct recovery_loss loss);

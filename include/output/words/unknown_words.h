@@ -34,5 +34,7 @@ void sb_add_expected_setting(struct strbuf *sb, const char *pattern);
  * its first name and its first expected value.
  */
 void sb_add_expected_output(struct strbuf *sb, const struct assumed_setting *a);
+/* Returns whether the file leaves the number of copies to a product's default. */
+bool unknown_is_default_copies(const struct unknown *u);
 
 #endif

@@ -13,13 +13,16 @@ enum {
 static void add_met_line(struct document *doc, uint32_t whole, uint32_t partly, const char *pause)
 {
 	if (whole && partly)
-		document_line(doc, LABEL_MET,
-		              "{count %u} [service|services], and the other requirements of %u%s", whole,
-		              partly, pause);
+		document_line(
+			doc, LABEL_MET,
+			"{count %u} [service meets all its|services meet all their] requirements, and "
+			"{count %u} [meets|meet] some%s",
+			whole, partly, pause);
 	else if (whole)
 		document_line(doc, LABEL_MET, "{count %u} [service|services]%s", whole, pause);
 	else if (partly)
-		document_line(doc, LABEL_MET, "the other requirements of {count %u} [service|services]%s",
+		document_line(doc, LABEL_MET,
+		              "{count %u} [service meets its|services meet their] remaining requirements%s",
 		              partly, pause);
 }
 

@@ -132,31 +132,45 @@ const char *name_reason_to_leave_out(struct document *doc, const struct left_out
 	                     one->cause, one->reason);
 }
 
+/* Adds one line for services that wait for the same one. It has the reason, unless that is told. */
+static void add_waiting_services(struct document *doc, const struct service_group *group,
+                                 bool is_cause_told)
+{
+	const struct left_out_service *one = group->first;
+	const char *depend = group->services.len == 1 ? "depends" : "depend";
+
+	if (is_cause_told)
+		document_line(doc, LABEL_LEFT_OUT, "%s %s on {service %u}, so fix that first",
+		              name_group(doc, group), depend, one->cause);
+	else
+		document_line(doc, LABEL_LEFT_OUT, "%s %s on {service %u}, and %s", name_group(doc, group),
+		              depend, one->cause, one->reason);
+	if (!is_cause_told && one->fix)
+		document_detail(doc, "fix: %s", one->fix);
+}
+
 void document_add_left_out(struct document *doc, const struct edit_plan *plan)
 {
 	CLEANUP(service_groups_release) struct service_groups waiting = {0};
-	CLEANUP(table_release) struct table explained = {0};
+	CLEANUP(table_release) struct table told = {0};
 
-	VEC_EACH(one, &plan->left_out)
-		if (one->failure)
-			table_add(&explained, one->service, 0);
 	VEC_EACH(one, &plan->left_out) {
 		if (!one->failure)
 			continue;
-		if (one->cause != one->service && table_first(&explained, one->cause) != TABLE_END) {
+		table_add(&told, one->service, 0);
+		if (one->cause != one->service) {
 			join_group(&waiting, one->cause, one, one->service);
 			continue;
 		}
-		document_line(doc, LABEL_LEFT_OUT, "%s", name_reason_to_leave_out(doc, one));
+		document_line(doc, LABEL_LEFT_OUT, "%s", one->reason);
 		if (one->fix)
 			document_detail(doc, "fix: %s", one->fix);
 	}
-	VEC_EACH(group, &waiting.all)
-		document_line(doc, LABEL_LEFT_OUT,
-		              group->services.len == 1 ? "%s depends on {service %u}, so fix that first" :
-		                                         "%s depend on {service %u}, so fix that first",
-		              name_group(doc, group),
-		              ((const struct left_out_service *)group->first)->cause);
+	VEC_EACH(group, &waiting.all) {
+		const struct left_out_service *first = group->first;
+
+		add_waiting_services(doc, group, table_first(&told, first->cause) != TABLE_END);
+	}
 }
 
 size_t edit_plan_count_unmet(const struct edit_plan *plan)

@@ -505,7 +505,7 @@ static void add_unsolved_lines(struct task_writer *w, const struct unsolved_shar
 	}
 }
 
-/* Explains the services that moves don't fix, and that have no finding. */
+/* After steps: explains the services that moves don't fix, and that have no finding. */
 static void add_unsolved_services(struct task_writer *w)
 {
 	const struct model *m = w->doc->model;
@@ -561,7 +561,8 @@ struct plan_extent plan_tasks_list(const struct suggest_facts *f, struct documen
 	DIAG_EACH(d, &w.found->missed)
 		add_rest_of_finding(&w, d);
 	document_add_untold_misses(doc, w.found, &w.told);
-	add_unsolved_services(&w);
+	if (w.start)
+		add_unsolved_services(&w);
 	add_fact_tasks(&w);
 	DIAG_EACH(d, &w.found->missed)
 		leave_services_at_fault(&w, d);

@@ -15,7 +15,7 @@ void sb_add_recovery_loss(struct strbuf *sb, struct recovery_loss loss)
 		[LOSES_EVERYTHING] = "all data",
 	};
 	static const char *const writes[] = {
-		[WRITES_NOT_ON_SURVIVORS] = "what survivors lack",
+		[WRITES_NOT_ON_SURVIVORS] = "writes not copied there",
 		[WRITES_NOT_APPLIED] = "what survivors haven't applied",
 		[WRITES_LOST_EARLIER] = "the writes lost earlier",
 		[WRITES_MISSED_WHILE_AWAY] = "what returning members missed",

@@ -52,6 +52,31 @@ void sb_add_expected_output(struct strbuf *sb, const struct assumed_setting *a)
 
 /* ---- parts of an unknown ---- */
 
+bool unknown_is_default_copies(const struct unknown *u)
+{
+	return !u->is_listed && strstr(u->id, "-replication_factor");
+}
+
+/* Says what a default leaves open. Only a rare premise has no sentence of its own. */
+static void add_open_default(struct strbuf *sb, const struct model *m, const struct unknown *u)
+{
+	const struct service *sv = &m->services[u->service];
+	const struct copy_limit *limit = copies_unconfirmed_limit(&sv->sem.copies);
+
+	if (unknown_row(u)->details == DETAILS_SPREAD && limit)
+		sb_add_phrase(
+			sb, m, "the file doesn't say whether {service %u} spreads its copies over {kinds %u}",
+			u->service, limit->level);
+	else if (unknown_is_default_copies(u))
+		sb_add_phrase(sb, m, "the file doesn't say how many copies of its data {service %u} keeps",
+		              u->service);
+	else
+		sb_add_phrase(
+			sb, m,
+			"the result for {service %u} assumes that {text %s}, but the file doesn't say so",
+			u->service, u->assumes);
+}
+
 void sb_add_unknown(struct strbuf *sb, const struct model *m, const struct unknown *u)
 {
 	if (u->text) {
@@ -62,8 +87,7 @@ void sb_add_unknown(struct strbuf *sb, const struct model *m, const struct unkno
 		              "machines",
 		              u->service, shard_count_members(m, m->services[u->service].first_shard));
 	} else if (!unknown_is_missing_need(u)) {
-		sb_add_phrase(sb, m, "the file doesn't confirm for {service %u} that {text %s}", u->service,
-		              u->assumes);
+		add_open_default(sb, m, u);
 	} else if (u->need.service != NO_SERVICE) {
 		sb_add_phrase(sb, m, "{service %u} needs {text %s}, but the file doesn't link them",
 		              u->service, u->assumes);

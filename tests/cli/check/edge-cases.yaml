@@ -299,7 +299,7 @@
   exit: 1
   says: |
     failed: 1 requirement is missed (store); 1 note
-    db then also stops reads if zone b is cut off
+    db then serves only stale reads if zone b is cut off
 
 - name: level-table-with-shard-outage
   why: If all shards stop together, the table shows the service as down.

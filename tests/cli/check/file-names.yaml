@@ -611,7 +611,7 @@
                     recent writes may be lost: 2 of the 3 replicas that acknowledged writes are down
                     may lose acknowledged writes that hadn't reached 三, usually few
           way out:  bring back 東京
-                    or force a quorum on 三, if possible (loses what survivors lack)
+                    or force a quorum on 三, if possible (loses writes not copied there)
           assumes:  Raft for 注文, since no 'system' is set
                     set 'system' to what it runs, or to stateless for an app
           more:     'faultline revive' has the recovery plan and its precautions

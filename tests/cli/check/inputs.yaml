@@ -586,7 +586,7 @@
         orders 1 2 | db 1 2 | orders db | 1 2 | 2 3 | db 1 2 | 2 3 | orders us-east-1a | db n3 | db us-east-1a | n3
       says: |
         its dependency db is not readable
-        after db, force a quorum on n3, if possible (loses what survivors lack)
+        after db, force a quorum on n3, if possible (loses writes not copied there)
     - run: sql all.yaml "SELECT name, file, line FROM services UNION ALL SELECT name, file, line FROM domains WHERE level = 'az'"
       exit: 0
       stdout: |

@@ -132,7 +132,7 @@
                     billing   may lose acknowledged writes that hadn't reached d1 yet
           ‹1b›[1mway out‹1b›[0m‹1b›[1m:‹1b›[0m  bring back zone-a
                     or, if zone-a never returns:
-                    sessions  force a quorum on b2, if possible (loses what survivors lack)
+                    sessions  force a quorum on b2, if possible (loses writes not copied there)
                     billing   promote d1 (loses up to 1 s, takes 31 min 30 s)
           ‹1b›[1mpauses‹1b›[0m‹1b›[1m:‹1b›[0m   orders            9 s
                     config and carts  2 s
@@ -784,7 +784,7 @@
                                            losing one more can cause an outage
           risk:      log, 5 of 60 shards  its data is safe only if no failed replica was its leader
           way out:   bring back r-1 or r-2
-                     log, 15 of 60 shards  or force a quorum on r-3/n-1, r-3/n-3, r-4/n-3, r-4/n-1, r-6/n-2 and r-6/n-4, if possible (loses what survivors lack)
+                     log, 15 of 60 shards  or force a quorum on r-3/n-1, r-3/n-3, r-4/n-3, r-4/n-1, r-6/n-2 and r-6/n-4, if possible (loses writes not copied there)
           pauses:    log, 30 of 60 shards  up to 2 s
                                            detect 1 s + elect 1 s
           leaders:   10 are re-elected
@@ -1106,7 +1106,7 @@
                              may lose acknowledged writes that hadn't reached the other replicas, usually few
           way out:   carts   bring back eu-1
                      orders  bring back eu-1 or eu-2
-                             or force a quorum on n6, if possible (loses what survivors lack)
+                             or force a quorum on n6, if possible (loses writes not copied there)
           assumes:   Raft for archive, since no 'system' is set
           more:      'faultline revive' has the recovery plan and its precautions
     - run: whatif --verbose ../shop/input.yaml kill feed-7
@@ -1126,7 +1126,7 @@
                              recent writes may be lost: 2 of the 3 replicas that acknowledged writes are down
                              may lose acknowledged writes that hadn't reached the other replicas, usually few
           way out:   bring back feed-7
-                     orders  or force a quorum on n6, if possible (loses what survivors lack)
+                     orders  or force a quorum on n6, if possible (loses writes not copied there)
           assumes:   Raft for archive, since no 'system' is set
           more:      'faultline revive' has the recovery plan and its precautions
     - run: whatif --verbose ../shop/input.yaml drain eu-1 then kill eu-2
@@ -1175,7 +1175,7 @@
                                        the only remaining copy was lagging by up to 30 s
                                        may lose acknowledged writes that hadn't reached n7 yet
           way out:   bring back eu
-                     archive  or force a quorum on n7, if possible (loses what survivors lack)
+                     archive  or force a quorum on n7, if possible (loses writes not copied there)
 
         outage: after 'accept archive', 2 of 3 services stop; archive loses data; 2 may lose all data.
 

@@ -109,7 +109,7 @@
         0 1 | kv 1 2 | kv 1 2 | 2 3 | kv c | 0 1 | kv 1 2 | kv | kv | kv 1 2 | 2 3 | kv c
       says: |
         outage: if a and c fail, both services stop; 2 may lose data, 1 of them everything.
-        or force a quorum on e (loses what survivors lack)
+        or force a quorum on e (loses writes not copied there)
         'add kv b': it accepts no writes, so it can't commit the change
     - run: whatif --verbose input.yaml remove kv a and add kv c and remove kv f and remove one a
       exit: 0

@@ -103,9 +103,8 @@ static void copies__are_spread_over_racks(void **state)
 	                            "replicas: [a, b, c, d, e]}\n";
 
 	(void)state;
-	assert_premise(
-		racks, "drain a b",
-		"unknown: the file doesn't confirm for log that no rack has more than 1 copy");
+	assert_premise(racks, "drain a b",
+	               "unknown: the file doesn't say whether log spreads its copies over racks");
 	/* without a number of copies, nobody knows whether a rack has several */
 	assert_premise(
 		"faultline: 1\nlevels: [rack, node]\ntopology: {r1: [a, b], r2: [c, d], r3: [e, f]}\n"
@@ -115,8 +114,7 @@ static void copies__are_spread_over_racks(void **state)
 		FIVE
 		"  c: {system: kraft, replicas: [a, b, c, d, e]}\n"
 		"  log: {system: kafka, min_insync: 2, needs: {c: freeze}, replicas: [a, b, c, d, e]}\n",
-		"drain a b",
-		"unknown: the file doesn't confirm for log that its topics have several replicas");
+		"drain a b", "unknown: the file doesn't say how many copies of its data log keeps");
 }
 
 static void a_service_in_the_file__is_no_premise(void **state)
@@ -186,7 +184,7 @@ static void a_setting__matters_only_where_it_would_change_the_answer(void **stat
 	assert_premise(FIVE "  db: {system: postgres-sync, replicas: [a, b, c]}\n", "drain a", "");
 	assert_premise(
 		FIVE "  db: {system: postgres-sync, replicas: [a, b, c]}\n", "kill c",
-		"unknown: the file doesn't confirm for db that the standbys are listed in the order of synchronous_standby_names");
+		"unknown: the result for db assumes that the standbys are listed in the order of synchronous_standby_names, but the file doesn't say so");
 	assert_premise(FIVE "  db: {system: postgres-sync, confirm: listed, replicas: [a, b, c]}\n",
 	               "kill c", "");
 	/* the file has it: then the answer does not rest on it, whatever it is */
