@@ -571,7 +571,7 @@ const struct rule rules[] = {
      "An anti-affinity term, a spread constraint or a disruption budget selects labels that the "
      "pods don't have, so it has no effect. A spread constraint with an empty selector counts no "
      "pod either. This is a warning for a required rule of a workload with several pods, and for "
-     "a budget that permits evictions. Otherwise, it is a note. A manifest without a namespace is "
+     "a budget that permits evictions if such a workload has no other one. Otherwise, it is a note. A manifest without a namespace is "
      "assumed to be in 'default'.",
      "labelSelector: {matchLabels: {app: etcd}}   # the pods have app.kubernetes.io/name: etcd",
      "Use the labels in 'template.metadata.labels'."},

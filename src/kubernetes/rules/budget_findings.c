@@ -452,18 +452,29 @@ static bool would_permit_evictions(const struct budget *b, const struct workload
 	return b->is_unknown || allowed_evictions(b, w->result.replicas, 0);
 }
 
+/* Returns whether a budget that matches no pod may be the one that a workload lacks. */
+static bool may_be_meant_for(const struct budget *b, const struct workload *w, uint32_t budgets)
+{
+	return !budgets && MAX(w->result.replicas, w->peak) > 1 && would_permit_evictions(b, w);
+}
+
 #define ADVICE_FOR_STRICT_BUDGET "remove it, unless its pods start later or are in other files"
 
 /* A budget only counts pods of its own namespace. Returns whether others match. */
 static bool report_other_namespace(struct manifests *m, struct pod_index *index,
-                                   const struct budget *b)
+                                   const struct budget *b, const uint32_t *covering)
 {
 	find_pods(index, &b->selector, NULL, b->file);
 	if (!index->matches.len || !b->selector.first)
 		return false;
-	struct workload *w = &m->workloads.at[*index->matches.at];
+	size_t meant = *index->matches.at;
+
+	VEC_EACH(i, &index->matches)
+		if (!may_be_meant_for(b, &m->workloads.at[meant], covering[meant]))
+			meant = *i;
+	struct workload *w = &m->workloads.at[meant];
 	struct diag_list *diags = m->files.at[b->file].diags;
-	const bool is_for_it = would_permit_evictions(b, w);
+	const bool is_for_it = may_be_meant_for(b, w, covering[meant]);
 	struct diag *d = add_budget_finding(
 		m, b, w, "FL604", is_for_it ? SEVERITY_WARNING : SEVERITY_NOTE,
 		arena_printf(&m->arena,
@@ -531,25 +542,25 @@ void check_unused_budget(struct manifests *m, struct pod_index *index,
 			continue;
 		if (!any || (!would_permit_evictions(b, any) && would_permit_evictions(b, w)))
 			any = w;
-		if (covering[i] || !would_permit_evictions(b, w))
+		if (!may_be_meant_for(b, w, covering[i]))
 			continue;
 		w->result.found[FINDING_NO_MATCH] = w->has_unused_budget = true;
 		first = first ? first : w;
 	}
-	if (!first && report_other_namespace(m, index, b))
+	if (!first && report_other_namespace(m, index, b, covering))
 		return;
 	if (!any) {
 		report_unchecked_budget(m, b, "these files have no workload in its namespace",
 		                        "check it together with its workload");
 		return;
 	}
+	const enum severity severity = first ? SEVERITY_WARNING : SEVERITY_NOTE;
+
 	first = first ? first : any;
 	sb_addf(&name, " of '%s'", first->result.name);
 	sb_add(&text, "this budget matches no pod: ");
 	sb_add_difference(&text, &b->selector, first->rules.labels, sb_text(&name));
-	struct diag *d = add_budget_finding(
-		m, b, first, "FL604", would_permit_evictions(b, first) ? SEVERITY_WARNING : SEVERITY_NOTE,
-		sb_text(&text));
+	struct diag *d = add_budget_finding(m, b, first, "FL604", severity, sb_text(&text));
 
 	diag_identity(m->files.at[b->file].diags, d, ID_BUDGET_MATCHES_NOTHING, b->name);
 	diag_hint(m->files.at[b->file].diags, d, "%s",

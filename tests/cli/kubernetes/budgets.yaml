@@ -504,7 +504,7 @@
   text: ["FL606.*Job 'backup'", 'set selector: ']
 
 - name: manifest-budget-unused-beside-another
-  why: A budget without pods is reported even if each workload has one.
+  why: A budget without pods is a note if each workload has one.
   yaml: |
     apiVersion: apps/v1
     kind: StatefulSet
@@ -543,8 +543,8 @@
         matchLabels: {app: old}
       maxUnavailable: 1
   run: check --nodes 3x3 FILE
-  exit: 1
-  text: ['FL604.*app=old']
+  exit: 0
+  text: ['note\[FL604.*app=old']
 
 - name: manifest-budget-without-workload
   why: A hook may pass only the budget.

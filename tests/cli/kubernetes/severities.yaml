@@ -126,7 +126,8 @@
     { workload Deployment web 3 nginx; budget typo 1; } >a.yaml
     settles "if it is for 'web', set selector: {matchLabels: {app: web}}" s/typo/web/
     { workload Deployment web 3 nginx; budget web 1; budget typo 1; } >a.yaml
-    settles 'remove it' '17,$d'
+    run 0 check a.yaml
+    says 'fix: remove it'
 
 - name: quorum-on-a-single-node-has-its-edit
   shell: |
