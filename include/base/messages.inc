@@ -846,6 +846,7 @@ MESSAGE(MSG_SINGLE_POD,
         "'%s' is a single pod, so it is not checked: writes stop when it fails, because the "
         "replicas in '%s' don't take over")
 MESSAGE(MSG_ONE_POD_ASSUMED, "'%s' is checked as if one pod were enough")
+MESSAGE(MSG_ONE_POD_NEEDED, "'%s' survives the failure of a %s only if it needs no majority")
 MESSAGE(MSG_VARIABLE_DEFAULT, "'%s' is checked with the default of %s")
 MESSAGE(MSG_BAD_POD_COUNT, "the number of pods must be a whole number%s%s%s")
 

@@ -7,6 +7,10 @@
 /* With at least so many zones, a workload has to survive the failure of one by default. */
 #define ZONES_TO_SURVIVE_ONE 3u
 
+#define STRIMZI_RACK_ADVICE \
+	"set rack: {topologyKey: topology.kubernetes.io/zone} in spec.kafka, and reassign the " \
+	"partitions that exist"
+
 /* How many copies a system has of each part of its data. */
 struct data_copies {
 	const char *system; /* the system that these numbers are for */
@@ -14,6 +18,8 @@ struct data_copies {
 	uint32_t quorum;    /* how many of the copies must be up */
 	bool ignores_zones; /* the system is known to put copies on any pods */
 	bool is_complete;   /* nothing else decides which pods have which data */
+	const char
+		*unknown_rack; /* the label or variable that keeps copies apart, if it may be no zone */
 	/* the deciding setting, such as "max-replicas = 1"; NULL for the system's default */
 	const char *source;
 	const char *fix;               /* how to let it lose more pods, or NULL */

@@ -20,6 +20,21 @@
 /* 0 stands for a value that isn't known. */
 struct topic_limits { uint32_t replicas, in_sync; };
 
+/* The topics that a cluster's settings decide, with Kafka's defaults. */
+static const struct cluster_topics {
+	const char *name, *factor, *in_sync;
+	struct topic_limits usual;
+	bool may_be_unused;
+} cluster_topics[] = {
+	{"new topics", DEFAULT_FACTOR, MIN_IN_SYNC, {1, 1}, false},
+	{"__consumer_offsets", "offsets.topic.replication.factor", MIN_IN_SYNC, {3, 1}, false},
+	{"__transaction_state",
+     "transaction.state.log.replication.factor",
+     "transaction.state.log.min.isr",
+     {3, 2},
+     true},
+};
+
 static bool is_kind(const struct resource *r, const char *kind)
 {
 	return !strcmp(r->kind, kind) && !strcmp(r->group, STRIMZI);
@@ -52,6 +67,13 @@ static uint32_t setting_of(const struct resource *kafka, const char *key, uint32
 	return kafka ? number_or(yaml_get(yaml_path(kafka->spec, "kafka.config"), key), otherwise) : 0;
 }
 
+static struct topic_limits limits_of_cluster(const struct resource *kafka,
+                                             const struct cluster_topics *topics)
+{
+	return (struct topic_limits){setting_of(kafka, topics->factor, topics->usual.replicas),
+	                             setting_of(kafka, topics->in_sync, topics->usual.in_sync)};
+}
+
 /* `kafka`: its cluster, or NULL. */
 static struct topic_limits limits_of_topic(const struct resource *topic,
                                            const struct resource *kafka)
@@ -70,8 +92,8 @@ static bool has_spare(struct topic_limits t)
 
 /* ---- what the brokers need ---- */
 
-/* Keeps the limits if they let fewer brokers fail than the weakest ones so far. */
-static void offer_limits(struct arena *a, struct data_copies *weakest, struct topic_limits t,
+/* Keeps the limits if they let fewer brokers fail than the weakest so far. Returns whether it did. */
+static bool offer_limits(struct arena *a, struct data_copies *weakest, struct topic_limits t,
                          const char *factor_key, const char *in_sync_key)
 {
 	uint32_t quorum = t.in_sync < t.replicas ? t.in_sync : t.replicas;
@@ -79,40 +101,61 @@ static void offer_limits(struct arena *a, struct data_copies *weakest, struct to
 
 	if (!t.replicas ||
 	    (weakest->copies && (spare > least || (spare == least && t.replicas <= weakest->copies))))
-		return;
+		return false;
 	weakest->copies = t.replicas;
 	weakest->quorum = quorum;
 	weakest->source = arena_printf(a, "%s: %u, %s: %u", factor_key, t.replicas, in_sync_key, t.in_sync);
 	if (!spare)
 		weakest->fix = arena_printf(a, "set %s: 3 and %s: 2 in spec.kafka.config, and change the "
 		                            "topics that exist", factor_key, in_sync_key);
+	return true;
+}
+
+/* A rack keeps copies apart on the level of its label, so only the zone's label is good enough. */
+static void read_rack(const struct resource *kafka, struct data_copies *ret)
+{
+	const struct yaml_node *rack = yaml_path(kafka->spec, "kafka.rack");
+	const char *label = yaml_text(yaml_get(rack, "topologyKey"));
+	const char *source = label ? label : yaml_text(yaml_get(rack, "envVarName"));
+
+	if (label && is_zone_key(label))
+		return;
+	ret->ignores_zones = !source ||
+	                     text_is_any_of(label, HOST_LABEL, "topology.kubernetes.io/region",
+	                                    "failure-domain.beta.kubernetes.io/region");
+	if (ret->ignores_zones)
+		ret->fix = STRIMZI_RACK_ADVICE;
+	else
+		ret->unknown_rack = source;
+}
+
+static void offer_cluster_topics(const struct resource *kafka, const struct cluster_topics *topics,
+                                 struct data_copies *weakest)
+{
+	struct arena *a = &kafka->m->arena;
+	const bool is_stated = yaml_get(yaml_path(kafka->spec, "kafka.config"), topics->factor);
+	struct topic_limits t = limits_of_cluster(kafka, topics);
+
+	if (is_stated)
+		t.replicas = setting_of(kafka, topics->factor, 0); /* it can be a variable */
+	else if (topics->may_be_unused)
+		return;
+	if (offer_limits(a, weakest, t, topics->factor, topics->in_sync) && !is_stated)
+		weakest->source = arena_printf(a, "by default, %s", weakest->source);
 }
 
 /* A topic that can't lose any broker has a finding of its own, and doesn't count here. */
 struct data_copies weakest_topics(const struct resource *kafka)
 {
-	static const struct { const char *factor, *in_sync; uint32_t usual; } settings[] = {
-		{DEFAULT_FACTOR, MIN_IN_SYNC, 1}, {"offsets.topic.replication.factor", MIN_IN_SYNC, 1},
-		{"transaction.state.log.replication.factor", "transaction.state.log.min.isr", 2},
-	};
 	struct data_copies weakest = {.system = "kafka", .quorum = setting_of(kafka, MIN_IN_SYNC, 0)};
 
 	if (!kafka)
 		return weakest;
 	struct arena *a = &kafka->m->arena;
-	const char *rack = yaml_text(yaml_path(kafka->spec, "kafka.rack.topologyKey"));
 
-	weakest.ignores_zones = !rack || !strcmp(rack, HOST_LABEL);
-	if (weakest.ignores_zones)
-		weakest.fix = "set rack: {topologyKey: " ZONE_LABEL "} in spec.kafka, and reassign the "
-		              "partitions that exist";
-	ARRAY_EACH(s, settings, COUNT_OF(settings)) {
-		struct topic_limits t = {
-			setting_of(kafka, s->factor, 0), setting_of(kafka, s->in_sync, s->usual),
-		};
-
-		offer_limits(a, &weakest, t, s->factor, s->in_sync);
-	}
+	read_rack(kafka, &weakest);
+	ARRAY_EACH(topics, cluster_topics, COUNT_OF(cluster_topics))
+		offer_cluster_topics(kafka, topics, &weakest);
 	VEC_EACH(r, &kafka->m->operated) {
 		if (!is_kind(r, "KafkaTopic") || find_kafka(r) != kafka || !has_spare(limits_of_topic(r, kafka)))
 			continue;
@@ -239,27 +282,12 @@ static void add_placed_topic(const struct resource *r, const char *name, struct 
 	vec_push(ret, (struct placed_topic){name, key, t.replicas, t.in_sync});
 }
 
-/* Kafka's own defaults apply where a cluster sets none. */
 static void add_defaults_of_cluster(const struct resource *kafka, struct arena *a,
                                     placed_topics *ret)
 {
-	static const struct {
-		const char *topics, *factor, *in_sync;
-		struct topic_limits usual;
-	} all[] = {
-		{"new topics", DEFAULT_FACTOR, MIN_IN_SYNC, {1, 1}},
-		{"__consumer_offsets", "offsets.topic.replication.factor", MIN_IN_SYNC, {3, 1}},
-		{"__transaction_state",
-	     "transaction.state.log.replication.factor",
-	     "transaction.state.log.min.isr",
-	     {3, 2}},
-	};
-
-	ARRAY_EACH(s, all, COUNT_OF(all))
-		add_placed_topic(kafka, arena_printf(a, "%s in %s", s->topics, kafka->name),
-		                 (struct topic_limits){setting_of(kafka, s->factor, s->usual.replicas),
-		                                       setting_of(kafka, s->in_sync, s->usual.in_sync)},
-		                 a, ret);
+	ARRAY_EACH(topics, cluster_topics, COUNT_OF(cluster_topics))
+		add_placed_topic(kafka, arena_printf(a, "%s in %s", topics->name, kafka->name),
+		                 limits_of_cluster(kafka, topics), a, ret);
 }
 
 void list_topics(const struct manifests *m, struct arena *a, placed_topics *ret)

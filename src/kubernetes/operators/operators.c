@@ -62,6 +62,7 @@ void read_operator_resource(const struct resource *r)
 
 		w->survive = set.survive;
 		w->is_survive_own = set.is_survive_own;
+		w->is_zone_aware = set.is_zone_aware;
 		w->result.system = set.system_is_set ? set.result.system : w->result.system;
 		w->system_pos = set.system_pos;
 		w->system_is_set = set.system_is_set;

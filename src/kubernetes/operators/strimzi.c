@@ -19,10 +19,28 @@ static bool has_kafka_pool(const struct resource *kafka, const char *role)
 	return false;
 }
 
+/* Returns the labels of a pod template, and then those that Strimzi copies from its resource. */
+static const struct label *own_labels(const struct resource *r, const struct yaml_node *pod)
+{
+	static const char *const not_copied[] = {"app.kubernetes.io/", "kustomize.toolkit.fluxcd.io"};
+	const struct yaml_node *written = yaml_path(pod, "metadata.labels");
+	const struct label *labels = read_labels(&r->m->arena, written);
+
+	for (const struct label *l = r->labels; l; l = l->next) {
+		bool is_copied = !yaml_get(written, l->key);
+
+		ARRAY_EACH(prefix, not_copied, COUNT_OF(not_copied))
+			is_copied &= strncmp(l->key, *prefix, strlen(*prefix)) != 0;
+		if (is_copied)
+			labels = label_new(&r->m->arena, l->key, l->value, labels);
+	}
+	return labels;
+}
+
 /* `part` is "kafka" or "zookeeper". */
 static const struct label *kafka_labels(const struct resource *r, const char *cluster,
                                         const char *part, const char *pool,
-                                        const struct yaml_node *template)
+                                        const struct yaml_node *pod)
 {
 	const struct label_pair pairs[] = {
 		{"strimzi.io/cluster", cluster},
@@ -33,14 +51,14 @@ static const struct label *kafka_labels(const struct resource *r, const char *cl
 		{"app.kubernetes.io/name", part},
 		{"app.kubernetes.io/instance", cluster},
 		{"app.kubernetes.io/managed-by", "strimzi-cluster-operator"},
+		{"app.kubernetes.io/part-of", arena_printf(&r->m->arena, "strimzi-%s", cluster)},
 		{NULL, NULL},
 	};
 
-	return with_labels(r, pairs,
-	                   read_labels(&r->m->arena, yaml_path(template, "pod.metadata.labels")));
+	return with_labels(r, pairs, own_labels(r, pod));
 }
 
-/* With racks, nodes must have the label, and brokers prefer different racks. */
+/* With racks, nodes must have the label. Strimzi doesn't spread the pods over them. */
 static void add_racks(const struct resource *r, struct workload *w, const struct yaml_node *kafka)
 {
 	const struct yaml_node *key = yaml_path(kafka, "rack.topologyKey");
@@ -49,10 +67,8 @@ static void add_racks(const struct resource *r, struct workload *w, const struct
 		yaml_text(key), MATCH_EXISTS, no_values, w->rules.node_selector.first,
 	};
 
-	if (!has_key.key)
-		return;
-	w->rules.node_selector.first = arena_copy(&r->m->arena, &has_key, sizeof(has_key));
-	keep_apart(r, w, has_key.key, false, key->pos);
+	if (has_key.key)
+		w->rules.node_selector.first = arena_copy(&r->m->arena, &has_key, sizeof(has_key));
 }
 
 /* Pools with and without controllers are checked apart, but their brokers share the topics. */
@@ -76,6 +92,19 @@ static void set_topics(struct workload *w, const struct resource *kafka)
 		w->data = (struct data_copies){.system = "kafka", .quorum = 1};
 }
 
+/*
+ * Returns the pod template that applies to a pool. Since Strimzi 0.49, which added the API v1,
+ * templates merge by property. Before, any template of the pool replaced the whole common one.
+ */
+static const struct yaml_node *pod_template_of(const struct resource *pool,
+                                               const struct yaml_node *common_pod)
+{
+	const struct yaml_node *own = yaml_get(pool->spec, "template");
+	const bool merges = strcmp(pool->version, STRIMZI "/v1beta2") != 0;
+
+	return yaml_get(own, "pod") || (own && !merges) ? yaml_get(own, "pod") : common_pod;
+}
+
 void read_kafka_pool(const struct resource *r)
 {
 	const char *cluster = label_value(r->labels, "strimzi.io/cluster");
@@ -83,9 +112,8 @@ void read_kafka_pool(const struct resource *r)
 	const struct yaml_node *kafka_spec = kafka ? inherit_from(r, kafka,
 	                                                          yaml_get(kafka->spec, "kafka")) :
 	                                             NULL;
-	const struct yaml_node *own_template = yaml_get(r->spec, "template");
-	const struct yaml_node *common = yaml_get(kafka_spec, "template");
-	const struct yaml_node *template = own_template ? own_template : common; /* never merged */
+	const struct yaml_node *common_pod = yaml_path(kafka_spec, "template.pod");
+	const struct yaml_node *pod = pod_template_of(r, common_pod);
 	bool controls = has_item(yaml_get(r->spec, "roles"), "controller");
 	struct workload *w = add_workload(r, r->name, yaml_get(r->spec, "replicas"), 0);
 
@@ -101,14 +129,14 @@ void read_kafka_pool(const struct resource *r)
 		{NULL, NULL},
 	};
 	w->selector = selector_for(r, own, COUNT_OF(own));
-	w->rules.labels = with_labels(r, roles,
-	                              kafka_labels(r, own->value, "kafka", r->name, template));
-	read_pod_rules(&r->m->arena, yaml_get(template, "pod"), &w->rules);
+	w->rules.labels = with_labels(r, roles, kafka_labels(r, own->value, "kafka", r->name, pod));
+	read_pod_rules(&r->m->arena, pod, &w->rules);
 	add_racks(r, w, kafka_spec);
 	set_requests(r, w, r->spec);
 	set_system(w, controls ? "kraft" : "kafka", controls ? NEEDS_MAJORITY : NEEDS_DATA,
-	           own_template || !common ? "spec.template.pod" :
-	                                     "a copy of the Kafka resource's template in spec.template.pod");
+	           pod && pod == common_pod ?
+	               "a copy of the Kafka resource's template in spec.template.pod" :
+	               "spec.template.pod");
 	if (has_item(yaml_get(r->spec, "roles"), "broker"))
 		set_topics(w, kafka);
 	w->part_of = cluster;
@@ -121,7 +149,7 @@ static void read_kafka_part(const struct resource *r, const char *part, const ch
 {
 	const struct yaml_node *spec = yaml_get(r->spec, part);
 	const struct yaml_node *replicas = yaml_get(spec, "replicas");
-	const struct yaml_node *template = yaml_get(spec, "template");
+	const struct yaml_node *pod = yaml_path(spec, "template.pod");
 	const char *name = arena_printf(&r->m->arena, "%s-%s", r->name, part);
 
 	if (!yaml_text(replicas))
@@ -131,9 +159,9 @@ static void read_kafka_part(const struct resource *r, const char *part, const ch
 		return;
 	}
 	struct workload *w = add_workload(r, name, replicas, 0);
-	w->rules.labels = kafka_labels(r, r->name, part, part, template);
+	w->rules.labels = kafka_labels(r, r->name, part, part, pod);
 	w->selector = selector_of(r, "strimzi.io/name", name);
-	read_pod_rules(&r->m->arena, yaml_get(template, "pod"), &w->rules);
+	read_pod_rules(&r->m->arena, pod, &w->rules);
 	add_racks(r, w, spec);
 	set_requests(r, w, spec);
 	set_system(w, system, need, arena_printf(&r->m->arena, "spec.%s.template.pod", part));

@@ -39,12 +39,17 @@ bool mounts_config(const struct workload *w, const char *name)
 	return false;
 }
 
+static bool is_in_reach(const struct manifests *m, const struct workload *w,
+                        const struct resource *map)
+{
+	return may_be_in_namespace(w, map->namespace, map->names_no_namespace) &&
+	       m->files.at[map->file].scope == m->files.at[w->result.file].scope;
+}
+
 static void add_config_maps(struct strbuf *sb, const struct manifests *m, const struct workload *w)
 {
 	VEC_EACH(map, &m->config_maps) {
-		if (!may_be_in_namespace(w, map->namespace, map->names_no_namespace) ||
-		    !mounts_config(w, map->name) ||
-		    m->files.at[map->file].scope != m->files.at[w->result.file].scope)
+		if (!is_in_reach(m, w, map) || !mounts_config(w, map->name))
 			continue;
 		YAML_EACH(key, yaml_get(map->node, "data"))
 			add_without_comments(sb, yaml_text(yaml_value_of(key)));
@@ -68,6 +73,48 @@ void sb_add_configuration(struct strbuf *sb, const struct manifests *m, const st
 		YAML_EACH(word, yaml_get(container, "args"))
 			add_without_comments(sb, yaml_text(word));
 	}
+}
+
+/* Returns whether the name of a Secret says that it has keys or passwords, and no settings. */
+static bool has_only_credentials(const char *name)
+{
+	static const char *const words[] = {"tls", "ssl", "cert", "store", "jks", "jaas", "passw"};
+
+	ARRAY_EACH(word, words, COUNT_OF(words))
+		if (name && strstr(name, *word))
+			return true;
+	return false;
+}
+
+/* `source` is a volume, or a source of a projected one. */
+static bool is_unread_source(const struct manifests *m, const struct workload *w,
+                             const struct yaml_node *source)
+{
+	const struct yaml_node *secret = yaml_get(source, "secret");
+	const struct yaml_node *name = yaml_path(source, "configMap.name");
+
+	if (secret)
+		return !has_only_credentials(yaml_text(yaml_get(secret, "secretName"))) &&
+		       !has_only_credentials(yaml_text(yaml_get(secret, "name")));
+	VEC_EACH(map, &m->config_maps)
+		if (yaml_is(name, map->name) && is_in_reach(m, w, map))
+			return false;
+	return name != NULL;
+}
+
+bool has_unread_configuration(const struct manifests *m, const struct workload *w)
+{
+	YAML_EACH(container, w->containers)
+		if (yaml_first(yaml_get(container, "envFrom")))
+			return true;
+	YAML_EACH(volume, w->mounted) {
+		if (is_unread_source(m, w, volume))
+			return true;
+		YAML_EACH(source, yaml_path(volume, "projected.sources"))
+			if (is_unread_source(m, w, source))
+				return true;
+	}
+	return false;
 }
 
 /* ---- JetStream, which elects leaders, unlike the rest of NATS ---- */

@@ -111,6 +111,17 @@ void apply_configuration(const struct manifests *m, struct workload *w);
 bool mounts_config(const struct workload *w, const char *name);
 /* Adds the ConfigMaps that a workload mounts, and the variables and arguments of its containers. */
 void sb_add_configuration(struct strbuf *sb, const struct manifests *m, const struct workload *w);
+/* Returns whether more can come from envFrom, a Secret, or a ConfigMap that the files lack. */
+bool has_unread_configuration(const struct manifests *m, const struct workload *w);
+
+/* ---- product_settings.c ---- */
+
+/*
+ * Returns the value of a setting in a workload's variables or `configuration`, or NULL. It has a '$'
+ * if the manifests don't show it. `names` are those of one setting, separated by spaces.
+ */
+const char *find_configured(struct arena *a, const struct workload *w, const char *configuration,
+                            const char *names);
 
 /* ---- kustomized.c ---- */
 

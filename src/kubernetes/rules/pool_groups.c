@@ -533,7 +533,7 @@ void check_pool_groups(struct manifests *m)
 		w->group->drain_needs = needed_of_group(m, w->group, FAILURE_OF_NOTHING);
 		if (c.level == FAILURE_OF_NOTHING)
 			continue;
-		check_default_copies(m, w, c.level);
+		check_kafka_copies(m, w, c.level);
 		add_pools(&c);
 		if (w->group->has_copy_in_each && w->group->pools > 2)
 			check_copies_apart(&c);

@@ -53,8 +53,12 @@ const char *advice_for_zone_sets(const struct manifests *m, const struct pool_gr
                                  enum failure_level level);
 /* For sets that keep enough pods: reports copies of a shard that may still fail together. */
 void check_zone_sets(struct manifests *m, const struct pool_group *group, enum failure_level level);
-/* Reports Kafka brokers whose topics get one replica, if `first` and its pools have a `level`. */
-void check_default_copies(struct manifests *m, struct workload *first, enum failure_level level);
+
+/* ---- kafka_copies.c ---- */
+
+/* Reports Kafka brokers in `first` and its pools whose topics may not survive a `level`. */
+void check_kafka_copies(struct manifests *m, const struct workload *first,
+                        enum failure_level level);
 
 /* ---- selector_findings.c ---- */
 

@@ -494,13 +494,22 @@ static bool is_unknown_database(const struct workload *w)
 	       w->required != FAILURE_OF_NOTHING;
 }
 
+/* It is a doubt if the workload would fail as a quorum, which takes three pods or more. */
 static void report_assumed_need(struct manifests *m, const struct workload *w)
 {
-	struct diag *d = add_manifest_finding(m, w, "FL605", SEVERITY_NOTE, w->pos, MSG_ONE_POD_ASSUMED,
-	                                      w->result.name);
+	const struct workload_result *r = &w->result;
+	const char *level = w->required == FAILURE_OF_ZONE ? "zone" : "node";
+	const bool decides = r->replicas >= 3 && 2 * r->worst[w->required] >= r->replicas;
+	struct diag *d = decides ? add_manifest_finding(m, w, "FL430", SEVERITY_WARNING, w->pos,
+	                                                MSG_ONE_POD_NEEDED, r->name, level) :
+	                           add_manifest_finding(m, w, "FL605", SEVERITY_NOTE, w->pos,
+	                                                MSG_ONE_POD_ASSUMED, r->name);
 
 	d->is_undecided = true;
 	add_why(m, d, "its pods have disks, but its image doesn't show how they replicate");
+	if (decides)
+		add_why(m, d, "one %s can have %u of its %u pods, which leaves no majority", level,
+		        r->worst[w->required], r->replicas);
 	set_advice(m, w, d,
 	           "set the annotation faultline/system: raft if it needs a majority, or "
 	           "multi-master if any pod is enough; 'faultline systems' lists others");
@@ -572,7 +581,7 @@ void report_workload(struct manifests *m, struct workload *w)
 	if (w->has_parts && !w->has_no_data && w->result.replicas > 1)
 		report_unseen_data(m, w);
 	if (!w->group && w->result.replicas > 1)
-		check_default_copies(m, w, w->required);
+		check_kafka_copies(m, w, w->required);
 	if (w->shared_claim.name && w->shared_claim.scope == VOLUME_ANYWHERE &&
 	    w->required != FAILURE_OF_NOTHING)
 		report_unknown_claim(m, w);

@@ -16,8 +16,6 @@
 #include "systems/catalog.h"
 
 #define AWARENESS "cluster.routing.allocation.awareness.attributes"
-#define KAFKA_DEFAULT_FACTOR \
-	"default.replication.factor KAFKA_DEFAULT_REPLICATION_FACTOR KAFKA_CFG_DEFAULT_REPLICATION_FACTOR"
 
 struct zone_set {
 	struct workload *w;
@@ -45,52 +43,9 @@ struct zone_product {
 
 /* ---- settings ---- */
 
-static const char *find_variable(const struct workload *w, const char *name)
-{
-	YAML_EACH(container, w->containers)
-		YAML_EACH(variable, yaml_get(container, "env")) {
-			const char *value = yaml_text(yaml_get(variable, "value"));
-
-			if (yaml_is(yaml_get(variable, "name"), name))
-				return value ? value : yaml_get(variable, "valueFrom") ? "$" : "";
-		}
-	return NULL;
-}
-
-/* Returns the rest of a line such as "name: value", "name=value" or "-Ename=value"; or NULL. */
-static const char *find_line(struct arena *a, const char *text, const char *name)
-{
-	for (const char *at = text; (at = strstr(at, name)); at++) {
-		const char *value = at + strlen(name);
-		const bool is_option = at - text >= 2 &&
-		                       (!strncmp(at - 2, "-E", 2) || !strncmp(at - 2, "--", 2));
-
-		value += strspn(value, " ");
-		if ((at > text && !is_option && !strchr(" \t\n", at[-1])) ||
-		    (*value != ':' && *value != '='))
-			continue;
-		value += 1 + strspn(value + 1, " \"'");
-		size_t len = strcspn(value, "#\r\n");
-
-		while (len && strchr(" \"'", value[len - 1]))
-			len--;
-		return len ? arena_strndup(a, value, len) : "$"; /* it may go on in the next line */
-	}
-	return NULL;
-}
-
-/* Returns the value of a setting, or NULL. It has a '$' if the manifests don't show it. */
 static const char *find_setting(struct arena *a, const struct zone_set *set, const char *names)
 {
-	for (const char *at = names; *at; at += strspn(at, " ")) {
-		const char *name = arena_strndup(a, at, strcspn(at, " "));
-		const char *value = find_variable(set->w, name);
-
-		if (value || (value = find_line(a, set->configuration, name)))
-			return value;
-		at += strlen(name);
-	}
-	return NULL;
+	return find_configured(a, set->w, set->configuration, names);
 }
 
 static bool is_known(const char *value)
@@ -454,22 +409,4 @@ void check_zone_sets(struct manifests *m, const struct pool_group *group, enum f
 	set_advice(m, first, d, doubt.fix);
 	d->alternative =
 		"if it already keeps them apart, set the annotation faultline/zone-aware: \"true\"";
-}
-
-void check_default_copies(struct manifests *m, struct workload *first, enum failure_level level)
-{
-	for (struct workload *w = first; w && level != FAILURE_OF_NOTHING; w = w->next_pool) {
-		if (!w->containers || !text_is_any_of(w->result.system, "kafka") ||
-		    !text_is_any_of(find_setting(&m->arena, read_set(m, w), KAFKA_DEFAULT_FACTOR), "1"))
-			continue;
-		struct diag *d = add_manifest_finding(m, w, "FL430", SEVERITY_WARNING, w->pos,
-		                                      MSG_WORKLOAD_MAY_FAIL, w->result.name,
-		                                      level == FAILURE_OF_ZONE ? "zone" : "node");
-
-		add_why(m, d, "its default.replication.factor is 1, so topics can have a single replica");
-		set_advice(m, w, d,
-		           "raise it and the factors of the internal topics on each broker and controller, "
-		           "and give every existing topic as many replicas");
-		return;
-	}
 }

@@ -18,7 +18,7 @@
           worst={zone=0 host=0} exact=true findings=pending
       workloads: name=pool kind=KafkaNodePool namespace=default system=kafka replicas=3 needs=1 first={zone=0 host=0}
           worst={zone=0 host=0} exact=true findings=pending
-      workloads: name=old-kafka kind=Kafka namespace=default system=kafka replicas=3 needs=1 first={zone=0 host=0} worst={zone=0 host=0}
+      workloads: name=old-kafka kind=Kafka namespace=default system=kafka replicas=3 needs=3 first={zone=0 host=0} worst={zone=0 host=0}
           exact=true findings=pending
       workloads: name=es-es-a kind=Elasticsearch namespace=default system=elasticsearch replicas=3 needs=2 first={zone=0 host=0}
           worst={zone=0 host=0} exact=true findings=pending

@@ -2153,7 +2153,7 @@
         apiVersion: kafka.strimzi.io/v1beta2
         kind: Kafka
         metadata: {"name": "bus"}
-        spec: {"kafka": {"replicas": 3, "storage": {}, "template": {"pod": {"topologySpreadConstraints": [{"topologyKey": "topology.kubernetes.io/zone", "maxSkew": 1, "minDomains": 3, "whenUnsatisfiable": "DoNotSchedule", "labelSelector": {"matchLabels": {"app.kubernetes.io/name": "kafka"}}}]}}}, "zookeeper": {"replicas": 3, "storage": {}, "template": {"pod": {"topologySpreadConstraints": [{"topologyKey": "topology.kubernetes.io/zone", "maxSkew": 1, "minDomains": 3, "whenUnsatisfiable": "DoNotSchedule", "labelSelector": {"matchLabels": {"app.kubernetes.io/name": "zookeeper"}}}]}}}}
+        spec: {"kafka": {"replicas": 3, "config": {"default.replication.factor": 3}, "storage": {}, "template": {"pod": {"topologySpreadConstraints": [{"topologyKey": "topology.kubernetes.io/zone", "maxSkew": 1, "minDomains": 3, "whenUnsatisfiable": "DoNotSchedule", "labelSelector": {"matchLabels": {"app.kubernetes.io/name": "kafka"}}}]}}}, "zookeeper": {"replicas": 3, "storage": {}, "template": {"pod": {"topologySpreadConstraints": [{"topologyKey": "topology.kubernetes.io/zone", "maxSkew": 1, "minDomains": 3, "whenUnsatisfiable": "DoNotSchedule", "labelSelector": {"matchLabels": {"app.kubernetes.io/name": "zookeeper"}}}]}}}}
       exit: 0
       text: [2 workloads checked]
       not_text: ['FL60[134]']
@@ -2163,7 +2163,7 @@
         apiVersion: kafka.strimzi.io/v1beta2
         kind: Kafka
         metadata: {"name": "bus"}
-        spec: {"kafka": {"replicas": 3, "storage": {}, "template": {"pod": {"topologySpreadConstraints": [{"topologyKey": "topology.kubernetes.io/zone", "maxSkew": 1, "minDomains": 3, "whenUnsatisfiable": "DoNotSchedule", "labelSelector": {"matchLabels": {"strimzi.io/component-type": "kafka"}}}]}}}, "zookeeper": {"replicas": 3, "storage": {}, "template": {"pod": {"topologySpreadConstraints": [{"topologyKey": "topology.kubernetes.io/zone", "maxSkew": 1, "minDomains": 3, "whenUnsatisfiable": "DoNotSchedule", "labelSelector": {"matchLabels": {"strimzi.io/component-type": "zookeeper"}}}]}}}}
+        spec: {"kafka": {"replicas": 3, "config": {"default.replication.factor": 3}, "storage": {}, "template": {"pod": {"topologySpreadConstraints": [{"topologyKey": "topology.kubernetes.io/zone", "maxSkew": 1, "minDomains": 3, "whenUnsatisfiable": "DoNotSchedule", "labelSelector": {"matchLabels": {"strimzi.io/component-type": "kafka"}}}]}}}, "zookeeper": {"replicas": 3, "storage": {}, "template": {"pod": {"topologySpreadConstraints": [{"topologyKey": "topology.kubernetes.io/zone", "maxSkew": 1, "minDomains": 3, "whenUnsatisfiable": "DoNotSchedule", "labelSelector": {"matchLabels": {"strimzi.io/component-type": "zookeeper"}}}]}}}}
       exit: 0
       text: [2 workloads checked]
       not_text: ['FL60[134]']
