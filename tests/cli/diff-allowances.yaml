@@ -214,7 +214,7 @@
     says 'app  *recovery if a fails'
     edited 1 's/single,/& restore: 72h,/'
     says 'is worse'
-    lacks 'needs this\|is enough'
+    lacks 'needs this\|lower cost'
     change old.yaml 's/single,/& restore: 4h,/'
     edited 1 's/restore: 4h/restore: 24h/'
 

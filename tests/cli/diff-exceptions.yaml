@@ -9,7 +9,7 @@
       run 0 check new.yaml
       for value in "${@:4}"; do
         edited 1 "s/$2/$value/"
-        says 'fix: .* for s, which is enough and costs less'
+        says 'fix: .* for s, which meets the same requirements at a lower cost'
         lacks 'needs this'
       done
     }
@@ -286,3 +286,31 @@
     edited 0 s/continue/stop/
     edited 1 's/auto/manual/; s/continue/stop/'
     says 'is worse'
+
+- name: hooks-accept-the-cures-for-split-brains-and-lag
+  why: "`check` fails without each of these, so both hooks must let the mildest one pass."
+  needs: [git]
+  shell: |
+    git init -q . && echo out >.gitignore
+    cured() { # STATUS EDIT
+      change p.yaml "$2"
+      hook 0 check
+      hook "$1" diff --git HEAD
+      git reset -q --hard
+    }
+    failing() { design "$@" >p.yaml; run 1 check p.yaml; commit; }
+    redis() { failing 'q: {system: redis-sentinels, replicas: [a3, b3, c3]}' \
+      "r: {system: redis-sentinel, needs: [q], appendonly: yes, replicas: [$1], survive: {data: [az]}, rpo: 1m}"; }
+    redis 'a1, b1, c1'
+    cured 0 's/1m/&, min-replicas-to-write: 1/'
+    cured 1 's/1m/&, min-replicas-to-write: 2/'
+    says "set 'min-replicas-to-write: 1'"
+    redis 'a1, a2, b1, b2, c1'
+    cured 0 's/1m/&, min-replicas-to-write: 2/'
+    cured 1 's/1m/&, min-replicas-to-write: 4/'
+    says "set 'min-replicas-to-write: 2'"
+    failing 'q: {system: etcd, replicas: [a3, b3, c3]}' \
+      'p: {system: patroni, synchronous_mode: true, needs: [q], replicas: [a1, b1], survive: [az], rpo: 0}'
+    cured 0 's/true,/& synchronous_mode_strict: true, use_pg_rewind: true,/; s/a1, b1]/a1, b1, c1]/'
+    failing 'c: {system: ceph, replicas: [a1, b1], size: 2, min_size: 1, survive: [az], rpo: 0}'
+    cured 0 's/ size: 2/ size: 3/; s/size: 1/size: 2/; s/a1, b1]/a1, b1, c1]/'

@@ -33,7 +33,8 @@ void diff_add_enough_values(struct document *doc, const struct diff *d)
 		if (d->senses & DIFF_WORSE && (shown++ < NOTES_SHOWN || doc->is_verbose))
 			document_line(
 				doc, LABEL_FIX,
-				"set '{text %s}: {text %s}' for {service %u}, which is enough and costs less",
+				"set '{text %s}: {text %s}' for {service %u}, which meets the same "
+			              "requirements at a lower cost",
 				setting_without_sections(c->setting.key), c->setting.value, c->service);
 }
 
