@@ -66,6 +66,10 @@ def members_of(db: Json) -> list[Json]:
     return db["replicas"] if "replicas" in db else db["shards"]["p"]
 
 
+def places_of(file: Json) -> set[str]:
+    return {member["at"] for member in members_of(file["services"]["db"])}
+
+
 def free_node(rng: random.Random, db: Json) -> str:
     return rng.choice([node for node in NODES if all(member["at"] != node for member in members_of(db))])
 
@@ -157,7 +161,7 @@ def list_declines(answer: Json, only_refused: bool) -> set[tuple[Any, ...]]:
             old, new = ranks(one["old"]), ranks(one["new"])
             declines |= {(event, one["service"], one.get("level", one.get("domain")), scale) for scale in old
                          if new[scale] > old[scale] and (one["worse"] or not only_refused)}
-    for service in answer["services"]:
+    for service in [] if only_refused and "accepted_edits" in answer else answer["services"]:
         for target, levels in service["tolerance"].items():
             declines |= {("tolerance", service["name"], level, target) for level, one in levels.items()
                          if one["new"] is not None and one["new"] < min(2, 2 if one["old"] is None else one["old"])}
@@ -181,7 +185,8 @@ class NarrowExceptions:
             if not answer or answer["worse"] or not ("setbacks" in answer or list_declines(answer, False)):
                 continue
             for both in list_commits(rng, first, 1):
-                self.check_next_commit(program, old, first, both)
+                if places_of(first) - places_of(old) <= places_of(both):  # a new member may go anywhere
+                    self.check_next_commit(program, old, first, both)
 
     def check_next_commit(self, program: Program, old: Json, first: Json, both: Json) -> None:
         alone = compare(program, first, both)

@@ -231,10 +231,10 @@ static struct application list_suspects(struct diff *d)
 	return x;
 }
 
-static bool has_needed_setting(const edited_settings *all)
+static bool has_setting_with(const edited_settings *all, enum setting_need need)
 {
 	VEC_EACH(s, all)
-		if (s->need == SETTING_NEEDED)
+		if (s->need == need)
 			return true;
 	return false;
 }
@@ -252,8 +252,10 @@ static void apply_edits(struct diff *d)
 	CLEANUP(application_release) struct application all = list_suspects(d);
 
 	diff_find_needed_settings(d, &all.settings);
-	if (has_needed_setting(&all.settings))
+	if (has_setting_with(&all.settings, SETTING_NEEDED))
 		free(accept_explained(&all, by_facts));
+	else if (has_setting_with(&all.settings, SETTING_TIED)) /* a named system may rule it out */
+		free(accept_explained(&all, NULL));
 }
 
 /* ---- whole comparisons ---- */

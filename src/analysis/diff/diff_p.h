@@ -298,7 +298,7 @@ struct edited_setting {
 	uint32_t service; /* of the new file */
 	const char *key;
 	const char *at[DIFF_SIDES]; /* NULL if it isn't set */
-	enum {
+	enum setting_need {
 		SETTING_UNTRIED,
 		SETTING_OPTIONAL,
 		SETTING_NEEDED,
