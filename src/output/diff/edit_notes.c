@@ -31,11 +31,10 @@ void diff_add_enough_values(struct document *doc, const struct diff *d)
 
 	VEC_EACH(c, &d->enough)
 		if (d->senses & DIFF_WORSE && (shown++ < NOTES_SHOWN || doc->is_verbose))
-			document_line(
-				doc, LABEL_FIX,
-				"set '{text %s}: {text %s}' for {service %u}, which meets the same "
+			document_line(doc, LABEL_FIX,
+			              "set '{text %s}: {text %s}' for {service %u}, which meets the same "
 			              "requirements at a lower cost",
-				setting_without_sections(c->setting.key), c->setting.value, c->service);
+			              setting_without_sections(c->setting.key), c->setting.value, c->service);
 }
 
 /* Returns the services that a shared domain of the new file newly stops, or NULL. */
