@@ -132,9 +132,13 @@ static void add_service(struct placement_text *t, size_t number)
 		}
 	sb_add(&t->sb, "]\n");
 	/* more than a majority, as an erasure set can need */
-	if (!strcmp(system, MAJORITY_SYSTEM) && w->result.needs > written / 2 + 1 &&
-	    w->result.needs <= written)
-		sb_addf(&t->sb, "    write: %u\n", w->result.needs);
+	if (strcmp(system, MAJORITY_SYSTEM) != 0 || w->result.needs <= written / 2 + 1 ||
+	    w->result.needs > written)
+		return;
+	sb_addf(&t->sb, "    write: %u\n", w->result.needs);
+	/* Kafka needs so many brokers for lack of copies, which must not look like safer data */
+	if (t->m->set.ret_placed && text_is_any_of(w->data.system, "kafka"))
+		sb_add(&t->sb, "    ack: majority\n");
 }
 
 static void add_placed_workload(const struct workload *w, struct placed_workloads *ret)

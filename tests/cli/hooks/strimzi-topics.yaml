@@ -95,3 +95,30 @@
     git merge --abort
     publish origin weaker
     merges 0 weaker
+
+- name: strimzi-may-get-its-copies
+  why: With Kafka's default of one copy, `check` fails, so `diff` must accept the fix for any number of brokers.
+  shell: |
+    for brokers in 3 4 6; do
+      cat >old.yaml <<END
+    apiVersion: kafka.strimzi.io/v1
+    kind: Kafka
+    metadata: {name: events}
+    spec: {kafka: {config: {}, rack: {topologyKey: topology.kubernetes.io/zone}}}
+    ---
+    apiVersion: kafka.strimzi.io/v1
+    kind: KafkaNodePool
+    metadata: {name: main, labels: {strimzi.io/cluster: events}}
+    spec:
+      replicas: $brokers
+      roles: [broker]
+      storage: {type: persistent-claim, size: 1Gi}
+      template: {pod: {topologySpreadConstraints: [{maxSkew: 1, minDomains: 3, topologyKey: topology.kubernetes.io/zone,
+        whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {strimzi.io/pool-name: main}}}]}}
+    END
+      edited 0 's/config: {}/config: {default.replication.factor: 3, min.insync.replicas: 2}/'
+      says 'is better'
+      says 'error FL601'
+      run 1 diff new.yaml old.yaml
+      says 'copies of new topics in events  *3  *1'
+    done
