@@ -352,6 +352,7 @@ struct machine_survey *survey_of_file(struct adviser *adviser);
 /* Returns whether an edit goes to a machine of other services, and so needs a new one beside it. */
 bool needs_new_machine(struct adviser *adviser, const struct advice_draft *draft,
                        const struct replica_edit *edit);
+bool draft_needs_new_machine(struct adviser *adviser, const struct advice_draft *draft);
 /* Returns advice.host_guesses, in adviser->results. */
 const uint8_t *find_host_guesses(struct adviser *adviser, const struct advice_draft *draft);
 /* Says to check a host that a setting names, if nothing shows that it is meant for the service. */

@@ -189,8 +189,7 @@ bool fix_pattern_begin(struct fix_pattern *ret, struct adviser *adviser,
 
 	ret->nleft = nproblems[q->service];
 	ret->lists = hash_replaced_lists(m, q->service, &fix->draft);
-	VEC_EACH(edit, &fix->draft.edits)
-		ret->nnew_machines += needs_new_machine(adviser, &fix->draft, edit);
+	ret->needs_machine = draft_needs_new_machine(adviser, &fix->draft);
 	ret->coordinator = fix->coordinator;
 	if (fix->is_stretched || fix->coordinator.is_outside) /* other regions may have a better fix */
 		ret->region = home_region_of(m, sv->first_shard);
@@ -210,7 +209,6 @@ static bool draft_from_pattern(struct adviser *adviser, const struct fix_pattern
 {
 	const struct model *m = adviser->m;
 	const uint32_t service = problem->service;
-	uint32_t nnew_machines = 0;
 
 	draft_append(ret, &pattern->draft);
 	vec_clear(&ret->edits);
@@ -237,9 +235,7 @@ static bool draft_from_pattern(struct adviser *adviser, const struct fix_pattern
 	if (!plan_same_edits(adviser, &plan, &pattern->draft.edits, &ret->edits) ||
 	    edits_put_data_in(&ret->edits, is_for_votes))
 		return false;
-	VEC_EACH(edit, &ret->edits)
-		nnew_machines += needs_new_machine(adviser, ret, edit);
-	return nnew_machines == pattern->nnew_machines;
+	return pattern->needs_machine || !draft_needs_new_machine(adviser, ret);
 }
 
 static void draft_for_alike_services(struct planning *p, const struct fix_pattern *pattern,
@@ -264,7 +260,7 @@ static void draft_for_alike_services(struct planning *p, const struct fix_patter
 			advice_draft_release(&fix.draft);
 			continue;
 		}
-		if (!pattern->nnew_machines)
+		if (!draft_needs_new_machine(adviser, &fix.draft))
 			reserve_machines(adviser, q.service, &fix.draft.edits);
 		vec_push(ret, fix);
 	}

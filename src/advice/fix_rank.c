@@ -48,11 +48,9 @@ static bool avoids_stretching(const struct adviser *adviser, const struct fix_qu
 struct fix_rank fix_rank_of_draft(struct adviser *adviser, const struct advice_draft *draft,
                                   size_t effort)
 {
-	struct fix_rank rank = {.effort = effort};
-
-	VEC_EACH(edit, &draft->edits)
-		rank.needs_machine |= has_preferences(adviser) && needs_new_machine(adviser, draft, edit);
-	return rank;
+	return (struct fix_rank){
+		.needs_machine = has_preferences(adviser) && draft_needs_new_machine(adviser, draft),
+		.effort = effort};
 }
 
 struct fix_rank fix_rank_at_best(struct adviser *adviser, const struct trial *t,

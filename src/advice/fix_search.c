@@ -737,6 +737,19 @@ static uint32_t most_added_with(const struct fix_search *s, const struct offered
 	return copies > listed + 2 && copies <= listed + MAX_ADDED ? (uint32_t)copies - listed : 2;
 }
 
+/*
+ * Returns whether other places with a setting could beat the best fix. One for the disk can follow
+ * any fix, and one that only keeps writes saves no machine.
+ */
+static bool may_improve_with(const struct fix_search *s, const struct offered_change *change)
+{
+	if (!s->best || sets_system(change))
+		return true;
+	if (change->against & 1u << AILMENT_RESTART)
+		return s->q->problem->fault->ailment != AILMENT_OUTAGE;
+	return s->rank.left || s->rank.is_refused || can_help_alone(s, change);
+}
+
 static void consider_combinations(struct fix_search *s)
 {
 	const struct model *m = s->adviser->m;
@@ -746,7 +759,7 @@ static void consider_combinations(struct fix_search *s)
 	ARRAY_EACH(change, s->offers->changes, s->offers->nchanges) {
 		CLEANUP(advice_draft_release) struct advice_draft draft = {0};
 
-		if (change->weakens || !draft_offer(s, change, &draft))
+		if (change->weakens || !may_improve_with(s, change) || !draft_offer(s, change, &draft))
 			continue;
 		if (!is_lone_server && can_help_alone(s, change))
 			consider_plan(s, &draft, s->layout);

@@ -90,6 +90,14 @@ bool needs_new_machine(struct adviser *adviser, const struct advice_draft *draft
 	return survey_needs_new_machine(survey, role_in_draft(m, draft, edit), edit->to);
 }
 
+bool draft_needs_new_machine(struct adviser *adviser, const struct advice_draft *draft)
+{
+	VEC_EACH(edit, &draft->edits)
+		if (needs_new_machine(adviser, draft, edit))
+			return true;
+	return false;
+}
+
 const uint8_t *find_host_guesses(struct adviser *adviser, const struct advice_draft *draft)
 {
 	const struct model *m = adviser->m;

@@ -125,7 +125,8 @@ struct fix_pattern {
 	domain_id region; /* the only one that it suits, or ROOT */
 	struct new_coordinator coordinator;
 	struct advice_draft draft;
-	uint32_t nleft, nnew_machines; /* the problems that it leaves, and the machines that it lacks */
+	uint32_t nleft; /* the problems that it leaves */
+	bool needs_machine;
 };
 /* Returns whether other services can have such a fix. Release `ret` in any case. */
 bool fix_pattern_begin(struct fix_pattern *ret, struct adviser *adviser,

@@ -205,6 +205,40 @@ bool saved_plan_find(const struct saving_question *q, struct saved_plan *ret)
 	return !work_ended(analysis_work_limit(q->analysis));
 }
 
+static bool has_apart_rule_for(const struct service *sv, uint32_t other)
+{
+	ARRAY_EACH(rule, sv->apart, sv->napart)
+		if (rule->other == other)
+			return true;
+	return false;
+}
+
+/* Returns whether an edit may make room for moves: it frees their machine, or its surroundings. */
+static bool makes_room_for(const struct model *m, const struct replica_edit *edit,
+                           const struct shard_moves *moves)
+{
+	const uint32_t leaving = model_service_of(m, edit->shard),
+				   v = model_service_of(m, moves->shard);
+
+	if (edit->from == NO_DOMAIN || edit->from == edit->to)
+		return false;
+	ARRAY_EACH(move, moves->moves, moves->nmoves)
+		if (move->to == edit->from)
+			return true;
+	return has_apart_rule_for(&m->services[v], leaving) ||
+	       has_apart_rule_for(&m->services[leaving], v);
+}
+
+/* Drops the moves that are left to a person if they rely on an edit that the format omits. */
+static void drop_dependent_moves(const struct model *m, struct saved_plan *p)
+{
+	const struct model_change moves = {.edits = p->plan.moves.at, .nedits = p->plan.moves.len};
+	const struct model_change omitted = model_change_without(&p->arena, &p->plan.change, &moves, 1);
+
+	ARRAY_EACH(edit, omitted.edits, omitted.nedits)
+		VEC_KEEP(later, &p->rest.shards, !makes_room_for(m, edit, later));
+}
+
 void saved_plan_join_moves(const struct saving_question *q, struct saved_plan *p)
 {
 	const struct model *m = model_in_question(q);
@@ -219,6 +253,7 @@ void saved_plan_join_moves(const struct saving_question *q, struct saved_plan *p
 	VEC_KEEP(u, &p->rest.unsolved, !needs_more[model_service_of(m, u->shard)] || q->failure);
 	vec_append_all(&p->rest.unsolved, &p->by_moves_alone.unsolved);
 	vec_sort(&p->rest.unsolved, bisect_compare);
+	drop_dependent_moves(m, p);
 	if (p->plan.moves.len)
 		suggest_put_moves_first(analysis_engine(q->analysis), &p->plan.moves, &p->plan.unproven,
 		                        &p->rest);

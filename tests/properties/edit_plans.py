@@ -74,7 +74,7 @@ def save_with_explorer(program, old, *steps):
     """Returns the file after S, Enter and saving, and the edits that S has shown."""
     program.write("new.yaml", old)
     screen = program.run("explore", "--plain", "--no-journal", "new.yaml", stdin="\n".join([*steps, "suggest", "enter", "save", "y", ""])).out
-    plan = re.split(rf"\n(?:Not fixed|Left to you|Later, by hand|{ANSWER_TO_ENTER})", screen.partition("Plan. What should change?\n")[2])[0]
+    plan = re.split(rf"\n(?:Not fixed|Fixed for this failure|Left to you|Later, by hand|{ANSWER_TO_ENTER})", screen.partition("Plan. What should change?\n")[2])[0]
     edits = [without_crossing(line) for line in plan.splitlines()[1:] if not re.match(r"\w+: ", line)]
     new = check_saved(program, old, "\n".join(edits))
     require(marked_steps(new) == sorted(edit for edit in edits if "to the 'survive' of" not in edit), "Enter applies other edits than S shows")

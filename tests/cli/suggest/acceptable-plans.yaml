@@ -66,7 +66,7 @@
       web: {system: stateless, replicas: [c1]}
       db: {system: mysql-semisync, replicas: [a1], needs: [web], survive: [zone]}
   steps:
-    - {run: suggest FILE, exit: 0, text: [partly fixable, "can't tell whether 'db' survives", orchestrator], not_text: [meet all]}
+    - {run: suggest FILE, exit: 0, text: ["partly fixable: .* stay in doubt", "unknown: .* db .*orchestrator"], not_text: [meet all]}
 
 - name: a-plan-fixes-the-deepest-dependency-first
   why: A backup of mid only helps once base survives the region. In the other order, the plan asked for a third region.

@@ -216,7 +216,7 @@ static void other_steps__get_the_matching_requirement_or_none(void **state)
 		{"a1, b1, c1", "kill a1 then kill b1", "add '2 node' to the 'survive' of db"},
 		{"a1, a2, b1", "drain a", "add 'az' to the 'survive' of db"},
 		{"a1, a2, b1", "isolate a", "add 'az' to the 'survive' of db"},
-		{"a1, b1, c1", "kill a b", "db lacks 2 more AZs"},
+		{"a1, b1, c1", "kill a b", "add 2 more AZs"},
 		{"a1, b1, c1", "cut a b and cut b c and cut a c", "'survive' can't describe what happened"},
 	};
 
