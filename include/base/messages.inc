@@ -1021,3 +1021,4 @@ REWORDED(MSG_ZOOKEEPER_STATES_MISSING,
          " gopher://HOST:2181/_srvr > state-HOST.txt, for each server",
          "machines of ZooKeeper that were down can count as up; this shows their states: echo "
          "conf | nc HOST 2181, for each server")
+REWORDED(MSG_MANUAL_FAILOVER, "manual failover", "a person who promotes the passive side")

@@ -7,7 +7,7 @@ notes:
   - Test the failover regularly by draining the active site.
   - The notes on primary-standby also apply.
 assumes:
-  - text: a person who promotes the passive side
+  - text: manual failover
     unless: [failover, operator]
     instead: "if a program does it, write 'failover: auto'; for a shared address, use 'system: keepalived', and for shared storage 'system: pacemaker'"
   - text: a lag of 1 s

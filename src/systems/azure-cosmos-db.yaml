@@ -21,7 +21,7 @@ assumes:
     id: failover
     else: {failover: operator}
     unless: [enableAutomaticFailover, automatic_failover_enabled, enable_automatic_failover, enableMultipleWriteLocations, multiple_write_locations_enabled, failover]
-    instead: "write 'enableAutomaticFailover: true', or else false"
+    instead: "set 'enableAutomaticFailover' to true or false"
 role_names: {write-region: voter, read-region: voter}
 write: "$($consistency = 0 ? majority : $($consistency = 1 ? all : 1))"
 read: 1

@@ -22,7 +22,7 @@ assumes:
     else: {automatic_failover_enabled: false}
     unless: [automatic_failover_enabled, failover, zones]
     effect: it is off, as by default
-    instead: "write 'automatic_failover_enabled: true', or else false"
+    instead: "set 'automatic_failover_enabled' to true or false"
     source: "botocore 1.45, elasticache CreateReplicationGroup (AutomaticFailoverEnabled, default false)"
 role_names: {reader: voter, read-replica: voter}
 remote: {outside: region, role: standby}

@@ -1092,7 +1092,7 @@
           met:          1 service; the longest pause is 16 s
           other risks:  slurmctld, home and scratch may lose all data if one room fails
           risk:         home can lose writes in a failure while replicas lag
-          assumes:      slurmctld has a person who promotes the passive side
+          assumes:      slurmctld has manual failover
                         for home, a cluster manager that promotes another node
                         for home, writes wait for the disks of the peers
                         for home, writes don't need a majority
@@ -1183,7 +1183,7 @@
                       even then: home would pause
                       even then: slurmctld has to hand over first
           assumes:  head1 leads home, because it is listed first
-                    for slurmctld, a person who promotes the passive side
+                    for slurmctld, manual failover
                     if a program does it, write 'failover: auto'; for a shared address, use 'system: keepalived', and for shared storage 'system: pacemaker'
     - run: whatif university.yaml kill basement
       exit: 0
@@ -1202,7 +1202,7 @@
           why:      scratch  only 2 of the 4 members needed to reconstruct the data are up, and there is no backup
           way out:  bring back basement
           pauses:   ldap  10 s
-          assumes:  for slurmctld, a person who promotes the passive side
+          assumes:  for slurmctld, manual failover
                     if a program does it, write 'failover: auto'; for a shared address, use 'system: keepalived', and for shared storage 'system: pacemaker'
     - run: whatif university.yaml kill rack2
       exit: 0
@@ -1221,7 +1221,7 @@
                              or lower its quorum (new writes have fewer copies)
           pauses:   home                 6 s
                     slurmctld and login  6 s, because of home
-          assumes:  for slurmctld, a person who promotes the passive side
+          assumes:  for slurmctld, manual failover
                     for home, writes don't need a majority (quorum)
     - run: batches university.yaml
       exit: 0
@@ -1244,4 +1244,4 @@
 
           never:    head1  slurmdb would stop
           then:     let the replicas of each batch catch up before the next one
-          assumes:  for slurmctld, a person who promotes the passive side; --verbose has 2 more
+          assumes:  for slurmctld, manual failover; --verbose has 2 more

@@ -103,7 +103,8 @@ void evaluate_assumptions(const struct check *c)
 		              "the file doesn't say how '{name %u}' is set up", c->sv->name);
 		sb_add_phrase(&w.why, NULL, "results assume {text %s}", u->assumes);
 		sb_add_unknown_fix(&w.hint, c->m, u);
-		identify(c, &w, "'{name %u}' rests on {text %s}", c->sv->name, u->assumes);
+		identify(c, &w, "'{name %u}' rests on {text %s}", c->sv->name,
+		         message_identity(u->assumes));
 		sb_add_phrase(&w.assumption, c->m, "has {text %s}", u->assumes);
 		share_note(&w, 0);
 		report_text(c, is_about_copies ? "FL426" : "FL429", c->sv->pos, NULL, &w);

@@ -21,6 +21,18 @@ static bool is_about_requirement(const struct diag *d)
 	return d->service && d->requirement;
 }
 
+static void add_further_doubt(struct strbuf *sb, const struct diag *d)
+{
+	const bool is_rule = text_is_any_of(d->requirement, "spread", "anti_affinity", "apart_from",
+	                                    "rpo", "rto", "may_lose");
+
+	sb_add_phrase(sb, NULL,
+	              is_rule ? "even with its error fixed, '{text %s}' may not meet its '{text %s}'" :
+	                        "even with its error fixed, '{text %s}' may not survive '{text %s}'",
+	              d->shard ? d->shard : d->service,
+	              text_is_any_of(d->requirement, "spread") ? "anti_affinity" : d->requirement);
+}
+
 void reword_doubts_beside_errors(const struct check *c)
 {
 	CLEANUP(table_release) struct table missed = {0};
@@ -34,9 +46,5 @@ void reword_doubts_beside_errors(const struct check *c)
 	DIAG_EACH(d, c->diags)
 		if (is_about_requirement(d) && text_is_any_of(d->code, "FL422", "FL430") &&
 		    table_first(&missed, hash_subject(d, d->shard)) != TABLE_END)
-			d->message = TEXT(
-				&c->diags->arena, sb_add_phrase, c->m,
-				"'{text %s}' may also miss '{text %s}' for another reason",
-				d->shard ? d->shard : d->service,
-				text_is_any_of(d->requirement, "spread") ? "anti_affinity" : d->requirement);
+			d->message = TEXT(&c->diags->arena, add_further_doubt, d);
 }

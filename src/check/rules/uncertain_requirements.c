@@ -33,11 +33,6 @@ static const char *possible_harm(const struct check *c, const struct uncertain_r
 	            is_loss ? "lose {exact %jd} of writes" : "pause {about %jd}", r->time);
 }
 
-static bool is_about_default_copies(const struct unknown *u)
-{
-	return !u->is_listed && strstr(u->id, "-replication_factor");
-}
-
 /* Returns the note that earlier versions had for an unknown, which baselines may still list. */
 static struct former_note note_replaced_by(const struct check *c, const struct unknown *u)
 {
@@ -47,7 +42,7 @@ static struct former_note note_replaced_by(const struct check *c, const struct u
 
 	if (unknown_row(u)->changes == CHANGES_COPIES)
 		return (struct former_note){"FL428", .service = name};
-	if (is_about_default_copies(u))
+	if (unknown_is_default_copies(u))
 		return (struct former_note){"FL429", .service = name, .pos = u->pos};
 	if (strstr(u->id, "-authenticator"))
 		return (struct former_note){"FL423", name, "authenticator", u->pos};
@@ -60,7 +55,7 @@ static struct former_note note_replaced_by(const struct check *c, const struct u
 /* On more machines than copies, their number also raises the question of how they are spread. */
 static const struct unknown *unknown_with_whole_fix(const struct check *c, const struct unknown *u)
 {
-	const struct unknown *usual = is_about_default_copies(u) ?
+	const struct unknown *usual = unknown_is_default_copies(u) ?
 	                                  service_unknown_copies(c->m, u->service) :
 	                                  NULL;
 
@@ -115,7 +110,7 @@ static void report_requirement(const struct check *c, struct uncertain_requireme
 	struct diag *d = report_text(c, "FL430", pos, NULL, &w);
 
 	d->former = note_replaced_by(c, r->unknown);
-	if (is_about_default_copies(r->unknown)) /* which no move settles, unlike other doubts */
+	if (unknown_is_default_copies(r->unknown)) /* which no move settles, unlike other doubts */
 		d->unknown = r->unknown->id;
 }
 
@@ -162,7 +157,7 @@ static bool is_settled_for_each_service(const struct unknown *u)
 static struct reported_unknown add_reported(const struct check *c, const struct unknown *u,
                                             struct reported_unknowns *reported)
 {
-	const char *id = unknown_counts_copies(u) || is_about_default_copies(u) ? "copies" : u->id;
+	const char *id = unknown_counts_copies(u) || unknown_is_default_copies(u) ? "copies" : u->id;
 	const uint64_t hash = hash_text(is_settled_for_each_service(u) ? u->service : NO_SERVICE, id);
 
 	TABLE_EACH(at, &reported->index, hash)
@@ -275,8 +270,8 @@ static int compare_doubts(const void *a, const void *b)
 {
 	const struct uncertain_requirement *x = a, *y = b;
 
-	const int by_default = ORDER(is_about_default_copies(x->unknown),
-	                             is_about_default_copies(y->unknown));
+	const int by_default = ORDER(unknown_is_default_copies(x->unknown),
+	                             unknown_is_default_copies(y->unknown));
 
 	return order_by(ORDER(x->ntogether > 0, y->ntogether > 0),
 	                order_by(by_default, ORDER(x->kind, y->kind)));

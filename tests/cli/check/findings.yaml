@@ -336,7 +336,7 @@
   stdout: |
     input.yaml:15:3: note[FL401] 'sentinels' has an even number of voters
 
-    input.yaml:9:14: warning[FL430] 'asynchronous' may also miss 'az' for another reason
+    input.yaml:9:14: warning[FL430] even with its error fixed, 'asynchronous' may not survive 'az'
       = why: asynchronous needs a majority of the servers of its consensus store, which the file lacks
              if they run on the same machines, asynchronous can stop
       = fix: add them with the system etcd, and needs: {etcd: read-only}

@@ -735,7 +735,7 @@
         fix: bring back broker-13</failure>
             </testcase>
             <testcase classname="exports-formats/topics" name="FL422 kafka-min2: survive rack (writes) (reads)" file="exports-formats/topics.txt" line="2">
-              <failure message="&apos;orders-0&apos; may also miss &apos;rack&apos; for another reason" type="FL422">exports-formats/topics.txt:2:9: warning: &apos;orders-0&apos; may also miss &apos;rack&apos; for another reason
+              <failure message="even with its error fixed, &apos;orders-0&apos; may not survive &apos;rack&apos;" type="FL422">exports-formats/topics.txt:2:9: warning: even with its error fixed, &apos;orders-0&apos; may not survive &apos;rack&apos;
         2 partitions: orders-0 and orders-1
         the rack of broker-13 is unknown
         fix: add their locations to the topology, or import them with --topology</failure>

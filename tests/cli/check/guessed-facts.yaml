@@ -396,7 +396,7 @@
   steps:
     - run: check FILE
       exit: 1
-      text: ["error\\[FL201\\]", "warning\\[FL430\\] 'events' may also miss 'zone'", "replication_factor"]
+      text: ["error\\[FL201\\]", "warning\\[FL430\\] even with its error fixed, 'events' may not survive 'zone'", "replication_factor"]
       not_text: ["\\] can't tell"]
 
 - name: row-with-an-empty-group
