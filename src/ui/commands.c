@@ -173,7 +173,7 @@ static void leave_details(struct ui *ui)
 
 static void run_problems(struct ui *ui)
 {
-	if (ui_explains_grid(ui))
+	if (ui_explains_domains(ui))
 		leave_details(ui);
 	else
 		ui_open_details(ui, ui->topic == ABOUT_STEP ? ABOUT_STEP : ABOUT_PROBLEMS);

@@ -16,8 +16,9 @@
 static const char *const bars[VIEWS][20] = {
 	[VIEW_REPLICAS] = {"toggle-kill", "save", "present", "revive", "rank-by", "back", "redo",
                        "undo", "accept-group", "suggest", "move", "add-replica", "enter",
-                       "make-leader", "next-panel", "toggle-drain", "hurts", "toggle-slow"},
-	[VIEW_MAP] = {"toggle-kill", "save", "present", "revive", "back", "redo", "undo",
+                       "make-leader", "toggle-cut", "next-panel", "toggle-drain", "hurts",
+                       "toggle-slow"},
+	[VIEW_MAP] = {"toggle-kill", "toggle-cut", "save", "present", "revive", "back", "redo", "undo",
                   "accept-group", "unfold", "fold", "suggest", "search", "enter", "show-replicas",
                   "next-panel", "toggle-drain", "hurts", "toggle-slow"},
 	[VIEW_SHARDS] = {"restore", "accept-group", "map", "filter", "undo", "order", "revive"},
@@ -103,6 +104,8 @@ static bool can_do_something(const struct ui *ui, const char *command)
 		return has_target && !ui->touch;
 	if (!strcmp(command, "toggle-kill"))
 		return has_target && !(ui->touch && is_selection_down_by_others(ui, MARK_KILLED));
+	if (!strcmp(command, "toggle-cut")) /* later, it is only offered to end a cut */
+		return has_target && all_is_up(ui) && !ui->touch;
 	if (!strcmp(command, "toggle-drain")) {
 		enum effect e = actions_would_toggle(ui, VERB_DRAIN);
 
@@ -168,7 +171,6 @@ static void add_constant_label(struct strbuf *sb, const char *command, bool brie
 	static const struct { const char *command, *label, *brief;
 	} labels[] = {
 		{"toggle-drain", "shut it down", "shut down"},
-		{"toggle-cut", "reconnect", NULL},
 		{"add-replica", "add", NULL},
 		{"make-leader", "make it the leader", "lead"},
 		{"redo", "next step", "next"},
@@ -274,6 +276,8 @@ static void add_label(struct strbuf *sb, const struct ui *ui, const char *comman
 	else if (!strcmp(command, "toggle-drain") &&
 	         actions_would_toggle(ui, VERB_DRAIN) == EFFECT_ALREADY)
 		sb_add(sb, brief ? "heal" : "heal it");
+	else if (!strcmp(command, "toggle-cut"))
+		sb_add(sb, is_selection_cut(ui) ? "reconnect" : "isolate");
 	else if (!strcmp(command, "show-replicas") && MAP(ui)->service != NO_SERVICE)
 		sb_add(sb, "unpin");
 	else if (!strcmp(command, "redo") && was_next_step_taken(ui))

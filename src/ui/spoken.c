@@ -321,8 +321,6 @@ void ui_read_out(struct ui *ui, int rows, struct plain_screen *ret)
 		grid_init(&g, ui->ascii);
 		grid_reset(&g, r.w, r.h + 2);
 		struct pen p = pen_at(&g, 0, 0, r.w);
-		if (ui_explains_grid(ui))
-			sb_addf(&ret->view, "%s:\n", sb_text(&write_whole_grid_pane(ui, r.w)->title));
 		if (v->title && v != &details_view)
 			v->title(ui, &p);
 		v->draw(ui, &g, r, true);

@@ -490,7 +490,7 @@ static bool shows_fixes(const struct ui *ui)
 {
 	if (ui->lasting.forecasts_hidden || ui->open != VIEW_NONE || move_is_pending(ui))
 		return false;
-	if (ui_shows_grid(ui) || ui_explains_grid(ui))
+	if (ui_shows_grid(ui))
 		return grid_is_row_selected(ui);
 	if (ui_shows_domains(ui) && map_selected_service(ui))
 		return true;

@@ -9,7 +9,8 @@ browser_sources = $(filter-out $(call sources_in,$(NATIVE_DIRS)),$(filter $(call
 # The output of commands that the explorer also shows
 PAGE_OUTPUT := columns.c batches/batches_text.c can/harm_words.c lesson/beat_words.c lesson/ledger_words.c \
 	lesson/question_words.c lesson/step_words.c log/log_report.c revive/plan_text.c revive/procedure_lines.c \
-	suggest/suggest_obstacles.c suggest/suggest_words.c suggest/edit_plan_words.c
+	suggest/suggest_obstacles.c suggest/suggest_words.c suggest/edit_plan_words.c \
+	whatif/whatif_text.c whatif/step_load.c
 
 .PHONY: page play
 page: ## install missing packages, and build with the page of `faultline share`

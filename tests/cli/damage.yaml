@@ -19,24 +19,24 @@
   steps:
     - run: render case.yaml --panel map --size 80x24 kill us-a
       exit: 0
-      text: ['OUTAGE +All 7 services stop', 'log .* LOST 30 s, may lose all', '│ why: ', 'shop .* WAITS FOR billing', '│ way out: +bring back us-a *\n']
+      text: ['OUTAGE +All 7 services stop', 'log .* LOST, may lose all', 'lost: +log \(up to 30 s\)', '│ why: ', 'shop .* WAITS FOR billing', '│ way out: +bring back us-a *\n']
       stdout: |2
          case.yaml (simulation)                        Map  Replicas  Shards  Timeline
           OUTAGE   All 7 services stop; log lost data;
          6 may lose data, 1 of them everything.  us-a failed.
-         If killed  Stop Lose │ Service  Quorum            Now         Data
-         ▾ us          -   5* │ config ! ✕✕● 1 up, needs 2 DOWN        may lose writes
-        >  ▾ us-a   DEAD      │ locks !  ✕✕● 1 up, needs 2 DOWN        may lose writes
-             ▾ dc1  DEAD      │ ledger ! ✕✕● 1 up, needs 2 DOWN        may lose writes
-                 r1 DEAD      │ log ?    ✕✕  needs 1       DOWN, LOST 30 s, may lose all
-                 r2 DEAD      │ billing  ✕ ○ no primary    READ-ONLY   may lose 5 s
-           ▾ us-b      -   3* │ files    ✕ ◇ no primary    DOWN        may lose 6 h
-             ▾ dc2     -   3* │ shop     ✕●● 2 of 3 up     WAITS FOR billing
-                 r3    -   2* │ ○ standby  ◇ backup  ✕ dead  * may lose all  ! weak spot
-                 r4    -   1* │ ? in doubt
-           ▾ us-c      -   2* ├── Now ───────────── 2 more lines: press 3 for details ─
-             ▾ dc3     -   2* │ may lose: data of log, config, locks and 3 more, only
-                 r5    -   2* │             if us-a never returns
+         If killed  Stop Lose │ Service       Up Need Now           Data
+         ▾ us          -   5* │ config !  ✕✕● 1/3  2  DOWN          may lose writes
+        >  ▾ us-a   DEAD      │ locks !   ✕✕● 1/3  2  DOWN          may lose writes
+             ▾ dc1  DEAD      │ ledger !  ✕✕● 1/3  2  DOWN          may lose writes
+                 r1 DEAD      │ log ?     ✕✕  0/2  1  DOWN          LOST, may lose all
+                 r2 DEAD      │ billing   ✕ ○ 0/1  1  READ-ONLY     may lose 5 s
+           ▾ us-b      -   3* │ files     ✕ ◇ 0/1  1  DOWN          may lose 6 h
+             ▾ dc2     -   3* │ shop      ✕●● 2/3  1  WAITS FOR billing
+                 r3    -   2* │ ✕ dead  * may lose all  ! weak spot  ? in doubt
+                 r4    -   1* ├── Now ─────────────────── 3 more: press 3 for details ─
+           ▾ us-c      -   2* │ lost:     log (up to 30 s)
+             ▾ dc3     -   2* │ may lose: log (all data); config, locks,
+                 r5    -   2* │           ledger (writes); and 2 more
                               │ why:      log, config, locks, ledger: too many replicas
                               │             were in us-a
                               │           files, billing: the primary was in us-a
@@ -110,7 +110,7 @@
   steps:
     - run: render case.yaml --panel map --size 80x24 isolate za
       exit: 0
-      text: ['2 reachable, needs 2 +CUT OFF', 'primary up +CUT OFF', 'zb: no service accepts writes', '│ why: +locks, db: only clients inside za can write']
+      text: ['side 1 +2/3 +2 +CUT OFF', 'side 1 +1/1 +1 +CUT OFF', '2: zb', '│ why: +locks, db: only clients inside za can write']
 
 - name: damage-recoveries-on-new-machines
   why: Two services need the same kind of step, and one of them has no machine for it.

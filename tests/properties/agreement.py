@@ -238,7 +238,9 @@ def find_disagreements(program: Program, seed: int) -> Iterator[Finding]:
     yield from compare_rows("whatif", whatif.split("\n\n")[1], services, after)
     yield from compare_can(status, can, before, after)
     yield from compare_badge(screens["grid"], whatif, after)
-    yield from compare_label(forecast_in_tree(render("map", steps, f"/{zone}<Enter>"), zone), before, after)
+    preview = render("map", steps, f"/{zone}<Enter>")
+    if not re.search(" Side +│", preview):  # which replaces Stop and Lose during a partition
+        yield from compare_label(forecast_in_tree(preview, zone), before, after)
     yield from compare_slide(slide, whatif, services, after)
     for view, screen in screens.items():
         yield from compare_rows(view, screen, services, after)

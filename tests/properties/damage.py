@@ -85,24 +85,21 @@ class Whatif(Seeded):
 
 class Screen(Seeded):
     subject = "screen"
-    why = "The headline counts each kind of harm, the table or the pane has each, the pane has the way out, and names stay readable."
+    why = "The headline counts each kind of harm, the table has each, the pane has the way out, and names stay readable."
 
     def check(self, program: Program) -> None:
         steps, harm = self.begin(program)
         for size in "80x24", "120x40":
             screen = program.run("render", FILE, steps, "--panel", "map", "--size", size).out
-            harm.check_headline(screen.split("If killed")[0].split("\n", 1)[1])
+            harm.check_headline(screen.split("│ Service")[0].rpartition("\n")[0].split("\n", 1)[1])
             table, _, below = screen.partition("├──")
             pane = re.sub(r"(?m)^.*?│", "", below)
             expect(not harm.stopped or "\n way out:" in pane, f"at {size}, the pane has no way out")
-            # a row for each side, a risk, a certain loss and the way out come first, and can take all five rows
-            is_full_of_sides = re.match(r".* more lines.*\n sides:.*\n +\[2\].*\n risk:.*\n lost:.*\n way out:.*\n ─", pane)
             for label, names, words in (("lost", harm.lost, "LOST"), ("may lose", harm.missing - harm.lost, "(?<!\\* )may lose"),
-                                        ("stopped", harm.stopped, "DOWN|READ-ONLY|NO READS|WAIT|SPLIT")):
+                                        ("stopped", harm.stopped, "DOWN|READ-ONLY|NO READS|WAIT|SPLIT|stopped")):
                 nrows = len(re.findall(f"│ [^↓↑].*(?:{words})", table))
-                has_list = re.search(f"\n {label}: +(?!only if| )", pane)
-                yields_to_sides = label != "lost" and is_full_of_sides  # the headline counts them
-                expect(nrows >= len(names) or has_list or yields_to_sides, f"at {size}, neither the table nor the pane has '{label}'")
+                nrows += sum(map(int, re.findall(rf"[↓↑] \d+ more.*?(\d+) (?:{words})", table)))
+                expect(nrows >= len(names), f"at {size}, the table lacks a row or a count for '{label}'")
             expect(not re.search(r"(?m)^ (?:lost|may lose|stopped|cut off): .*\w…\w", pane), f"at {size}, a list cuts a name")
             garbled = re.search(r"…[^\s…]*…|\w~\d|\d(more|DEAD)|\s…\d+\s", screen)
             expect(not garbled, f"at {size}, the screen has '{garbled and garbled[0]}'")

@@ -8,7 +8,7 @@ from runner.program import Miss, Program, seeds
 RACKS = {zone: [f"{zone}{n}" for n in (1, 2, 3)] for zone in "abc"}
 MACHINES = [machine for machines in RACKS.values() for machine in machines]
 SYSTEMS = ["raft", "primary-standby", "sync-standby", "multi-master", "redis-sentinel", "kafka-acks1"]
-REASON = re.compile("; (not yet copied to|not yet flushed to disk|no copy is up)")
+REASON = re.compile("why: .*(hadn't reached|flushed to disk|no copy of the data is up|writes may be lost|lost .*writes)")
 
 
 def random_services(rng):
@@ -34,12 +34,14 @@ def may_lose(shard):
 
 
 def check_kind_of_loss(table, pane, label, cell, losers):
-    """The pane names or counts exactly the losers. It may leave them to the table if that has them all."""
+    """The pane names or counts exactly the losers. It may leave them to the table if that has or counts them all."""
     in_rows = set(re.findall(rf"(?m)^.(store[a-z]).*{cell}", table))
     lines = data_lines(pane, label)
     named = set(re.findall(r"store[a-z]", lines))
     counted = sum(map(int, re.findall(r"and\s+(\d+)\s+more", lines)))
-    is_complete = len(named) + counted == len(losers) if named or counted else in_rows == losers
+    hidden = re.search(rf"more: .*?(\d+) {cell}", table)
+    in_table = len(in_rows) + (int(hidden[1]) if hidden else 0)
+    is_complete = len(named) + counted == len(losers) if named or counted else in_table == len(losers)
     if (named | in_rows) - losers or not is_complete:
         raise Miss(f"as '{label}', the Map should name or count exactly {sorted(losers)}")
 
@@ -47,7 +49,7 @@ def check_kind_of_loss(table, pane, label, cell, losers):
 def check_map(screen, harmed):
     table, pane = table_and_pane(screen)
     check_kind_of_loss(table, pane, "lost", "LOST", {shard["service"] for shard in harmed if shard["permanent_loss"]})
-    check_kind_of_loss(table, pane, "may lose", "may lose (?!data)",  # with an amount
+    check_kind_of_loss(table, pane, "may lose", "may lose(?! data)",
                        {shard["service"] for shard in harmed if may_lose(shard)})
     if data_lines(pane.partition(" stopped:")[2]):
         raise Miss("the lists don't begin with the data")

@@ -2,30 +2,12 @@
 import json
 import random
 import re
-from typing import NamedTuple
 
-from map_marks import FILE, SIGNS, Estate, Screen, Service, count_marks, expect, harm_after, is_in
+from map_marks import FILE, Estate, Service, harm_after, is_in, render_map
+from map_screen import SIGNS, Row, Screen, count_marks
 from runner.program import Program, seeds
 
 WIDE = "250x60"
-COUNTED_SIGNS = {"up": "★●▲○◇◐⊖", "voters up": "★●▲◐", "reachable": "★●▲◐", "voters reachable": "★●▲◐", "with data": "★●◐", "in sync": "★●"}
-
-
-class Row(NamedTuple):
-    marks: str
-    quorum: str
-    verdict: str
-
-
-def rows_of(screen: Screen) -> dict[str, Row]:
-    """Cuts the rows of a wide screen at their gaps. The marks lose the names of their machines."""
-    rows = {}
-    for name, text in screen.rows.items():
-        found = re.search(rf"(\d*[{SIGNS}].*[{SIGNS}]|\d*[{SIGNS}])(?: \S*-n\d)? +(\S.*?)  +(\S.*?)(?:  |$)", text)
-        expect(found, f"the row of {name} lacks a column", screen.text)
-        assert found
-        rows[name] = Row(" " + re.sub(r" \S*-n\d", "", found[1]), found[2], found[3])
-    return rows
 
 
 def reasons_of(screen: Screen) -> dict[str, str]:
@@ -47,45 +29,35 @@ def draw_steps(rng: random.Random, zones: list[str]) -> list[str]:
 
 # ---- counts and marks ----
 
-def count_sides(row: Row) -> list[int]:
-    return [count_marks(" " + side, "★●▲◐⊖○◇") for side in row.marks.split("┊")]
-
-
 def check_quorum(name: str, row: Row, screen: Screen) -> None:
-    if row.quorum == "see details":
-        expect(re.search(f"{name}: .*needs", screen.pane), f"the pane lacks the quorum of {name}", screen.text)
-        return
-    expect(re.search(r"needs|primar|sides write|\d of \d", row.quorum), f"{name} doesn't say what it needs", screen.text)
-    count = re.match(rf"(\d+) ({'|'.join(COUNTED_SIGNS)}), needs \d+$", row.quorum)
-    if not count:
-        return
-    if "┊" in row.marks and not count_marks(row.marks, "★●▲◐"):  # it has stopped on all sides, and none is drawn as the winner
-        is_right = int(count[1]) <= max(count_sides(row))
-    else:  # a replica that waits to start has a mark, because its machine is up, but is not up itself
-        waiting = re.search(rf"{name}\b[^:\n]*: (\d+) replicas wait to start", screen.pane) if count[2] == "up" else None
-        is_right = int(count[1]) == count_marks(row.marks, COUNTED_SIGNS[count[2]]) - (int(waiting[1]) if waiting else 0)
-    expect(is_right, f"the quorum of {name} contradicts its marks", screen.text)
+    """Up counts the voters that the marks show as serving. Detail says if it counts others, and then how many."""
+    counts = row.counts()
+    unit = re.search(r"\d+ (in sync|with data|cop(?:y|ies)|nodes?|zones?|fragments?)|primary|leader(?<!new leader)|to read", row.verdict)
+    signs = {None: "★●▲◐", "with data": "★●◐", "in sync": "★●"}.get(unit[1] or "" if unit else None)
+    if counts and signs and "┊" not in row.lead:
+        screen.expect(counts[0] == count_marks(row.lead, signs), f"the quorum of {name} contradicts its marks")
 
 
 def check_reason(name: str, row: Row, reason: str, screen: Screen) -> None:
     def agrees(said: str, shown: int) -> None:
-        expect(int(said) == shown, f"'{reason}' contradicts the row of {name}", screen.text)
+        screen.expect(int(said) == shown, f"'{reason}' contradicts the row of {name}")
 
-    needed = re.search(r"needs (\d+)$", row.quorum)
+    if row.need != "-" and "to read" not in row.verdict and (need := re.search(r"(?:and (?:it )?needs|has the|of the) (\d+)", reason)):
+        agrees(need[1], int(row.need))
+    if "Writes" in screen.heading:
+        return
     if down := re.match(r"(\d+) of its (\d+) (?:replicas|instances) ", reason):
-        agrees(down[1], count_marks(row.marks, "✕□"))
-        agrees(down[2], count_marks(row.marks, SIGNS))
+        agrees(down[1], count_marks(row.lead, "✕□"))
+        agrees(down[2], count_marks(row.lead, SIGNS))
     if every := re.match(r"all (\d+) of its (?:replicas|instances) ", reason):
-        agrees(every[1], count_marks(row.marks, "✕□"))
+        agrees(every[1], count_marks(row.lead, "✕□"))
     if left := re.match(r"has (\d+) of (\d+) replicas left", reason):
-        agrees(left[1], count_marks(row.marks, "★●◐⊖"))
-        agrees(left[2], count_marks(row.marks, SIGNS))
-    if needed and (need := re.search(r"(?:and (?:it )?needs|has the|of the) (\d+)", reason)):
-        agrees(need[1], int(needed[1]))
+        agrees(left[1], count_marks(row.lead, "★●◐⊖"))
+        agrees(left[2], count_marks(row.lead, SIGNS))
 
 
 class Counts:
-    why = "Each count of replicas in Quorum and in why agrees with the marks."
+    why = "Each count of replicas in Up and in why agrees with the marks."
 
     def __init__(self, seed: int) -> None:
         self.seed = seed
@@ -94,10 +66,10 @@ class Counts:
     def check(self, program: Program) -> None:
         rng = random.Random(self.seed)
         estate = Estate(program, rng, [8])
-        screen = Screen(program, estate, WIDE, draw_steps(rng, estate.zones), "")
-        rows = rows_of(screen)
-        expect(len(rows) == len(estate.services), "a service has no row", screen.text)
-        for name, row in rows.items():
+        screen = render_map(program, estate, WIDE, draw_steps(rng, estate.zones), "")
+        rows = screen.rows
+        screen.expect(len(rows) == len(estate.services), "a service has no row")
+        for name, row in rows.items() if "Writes" not in screen.heading else ():
             check_quorum(name, row, screen)
         for name, reason in reasons_of(screen).items():
             check_reason(name, rows[name], reason, screen)
@@ -114,12 +86,12 @@ class Spare:
         rng = random.Random(self.seed)
         estate = Estate(program, rng, [8])
         zone = rng.choice(estate.zones)
-        screen = Screen(program, estate, WIDE, [f"kill {zone}"], "")
+        screen = render_map(program, estate, WIDE, [f"kill {zone}"], "")
         living = sorted({machine for name in estate.services for machine in estate.machines_of(name) if not is_in(machine, [zone])})
         fragile = set().union(*(harm_after(program, [f"kill {zone}", f"kill {machine}"]).stopped for machine in living))
-        for name, row in rows_of(screen).items():
+        for name, row in screen.rows.items():
             if estate.machines_of(name) and row.verdict.startswith(("degraded", "no spare")):
-                expect(row.verdict.startswith("no spare") == (name in fragile), f"the word for {name} is wrong", screen.text)
+                screen.expect(row.verdict.startswith("no spare") == (name in fragile), f"the word for {name} is wrong")
 
 
 # ---- mirrored failures ----
@@ -129,12 +101,12 @@ class SymmetricEstate(Estate):
 
     def __init__(self, program: Program, rng: random.Random) -> None:
         self.zones = ["za", "zb", "zc"]
-        self.services = {f"s{i}x": self.draw_service(rng) for i in range(6)}
+        self.services = {f"s{i}x": self.draw_symmetric_service(rng) for i in range(6)}
         topology = {zone: [f"{zone}-n{i}" for i in range(1, 4)] for zone in self.zones}
         program.write(FILE, json.dumps({"faultline": 1, "levels": ["datacenter", "node"], "topology": topology, "services": self.services}))
 
     @staticmethod
-    def draw_service(rng: random.Random) -> Service:
+    def draw_symmetric_service(rng: random.Random) -> Service:
         def spread(mirrored: int, third: int) -> list[str]:
             return [f"{zone}-n{i + 1}" for zone, n in (("za", mirrored), ("zb", mirrored), ("zc", third)) for i in range(n)]
 
@@ -156,7 +128,7 @@ def mirror(text: str) -> str:
 
 def tell_apart_from_leader(screen: Screen) -> dict[str, tuple[str, list[str]]]:
     reasons = reasons_of(screen)
-    return {name: (row.quorum, sorted(reasons.get(name, "").replace(",", "").split())) for name, row in rows_of(screen).items()}
+    return {name: (f"{row.up} {row.need}", sorted(reasons.get(name, "").replace(",", "").split())) for name, row in screen.rows.items()}
 
 
 class Mirror:
@@ -170,11 +142,11 @@ class Mirror:
         rng = random.Random(self.seed)
         estate = SymmetricEstate(program, rng)
         steps = rng.choice([["kill za"], ["drain za"], ["isolate za"], ["kill za zc"], ["isolate za and kill zc"], ["isolate za and kill zb-n1"]])
-        one, other = (Screen(program, estate, WIDE, list(map(turn, steps)), "") for turn in (str, mirror))
+        one, other = (render_map(program, estate, WIDE, list(map(turn, steps)), "") for turn in (str, mirror))
         other.pane = mirror(other.pane)
         texts, mirrored = tell_apart_from_leader(one), tell_apart_from_leader(other)
         for name in estate.services:
-            expect(texts[name] == mirrored[name], f"the texts for {name} differ", one.text + other.text)
+            one.expect(texts[name] == mirrored[name], f"the texts for {name} differ from those in\n{other.text}")
 
 
 GENERATED = [*map(Counts, seeds(150)), *map(Spare, seeds(30)), *map(Mirror, seeds(60))]

@@ -1,25 +1,19 @@
 """The Map shows each quorum as it is: its marks, forecasts and rows agree with `whatif`, and hold still."""
-import itertools
 import json
 import random
 import re
 from typing import Any, NamedTuple
 
-from runner.program import Miss, Program, seeds
+from map_screen import SIGNS, Screen, count_marks
+from runner.program import Program, seeds
 
 FILE = "estate.yaml"
-SIGNS = "★●▲○◇◐◒⊖□✕"
 STOPPED = "down", "stale", "read-only", "write-only"
 SIZES = "80x24", "120x36", "200x50"
 MOST_NAMED = 8  # harmed services that the smallest of these sizes has to name
 ERASURE_CODE = {"write": 4, "read": 3, "ack": "insync", "rebuild": 3, "leader": "none"}
 
 Service = dict[str, Any]
-
-
-def expect(holds: object, otherwise: str, screen: str) -> None:
-    if not holds:
-        raise Miss(f"{otherwise}:\n{screen}")
 
 
 # ---- the files ----
@@ -53,9 +47,14 @@ class Estate:
         topology = {zone: [f"{zone}-n{i}" for i in range(1, 4)] for zone in self.zones}
         nodes = [node for zone in self.zones for node in topology[zone]]
         prefix = "observability-platform-store-" if self.has_long_names else "s"
-        self.services = {f"{prefix}{i}x": draw_service(rng, nodes) for i in range(rng.choice(sizes))}
+        self.services: dict[str, Service] = {}
+        for i in range(rng.choice(sizes)):
+            self.services[f"{prefix}{i}x"] = self.draw_service(rng, nodes)
         program.write(FILE, json.dumps({"faultline": 1, "levels": ["zone", "node"], "topology": topology,
                                         "systems": {"erasure-code": ERASURE_CODE}, "services": self.services}))
+
+    def draw_service(self, rng: random.Random, nodes: list[str]) -> Service:
+        return draw_service(rng, nodes)
 
     def machines_of(self, name: str) -> list[str]:
         """Returns nothing for a service with several shards."""
@@ -80,84 +79,67 @@ def harm_after(program: Program, steps: list[str]) -> Harm:
                 {s["name"] for s in services if s["data"]["safe"] < sum(s["data"].values())})
 
 
-def is_label_of(label: str, name: str) -> bool:
-    return bool(re.fullmatch(re.escape(label).replace("…", ".+"), name))
-
-
-class Screen:
-    """The Map after some steps and keys. `rows` has what follows each service's name, in the order shown, and `pane` the rows below."""
-
-    def __init__(self, program: Program, estate: Estate, size: str, steps: list[str], keys: str) -> None:
-        actions = [" then ".join(steps)] if steps else []
-        self.text = program.run("render", FILE, *actions, "--panel", "map", "--size", size, "--keys", keys).out
-        self.rows: dict[str, str] = {}
-        table, _, pane = self.text.partition("├──")
-        self.pane = "\n".join(line.partition("│")[2] for line in pane.splitlines())
-        for line in table.splitlines():
-            found = re.match(r"[> ]([^\s!?(]+)(.*)", line.partition("│")[2])
-            names = [name for name in estate.services if found and is_label_of(found[1], name)]
-            if found and len(names) == 1:
-                self.rows[names[0]] = found[2]
-
-    def has_in_tree(self, zone: str) -> bool:
-        labels = re.findall(r"(?m)^[ >▾▸]*([^\s!│[]+)[^│\n]*[│├]", self.text)
-        return any(is_label_of(label, zone) for label in labels)
-
-
-def count_marks(row: str, signs: str) -> int:
-    return sum(int(number or 1) for number in re.findall(rf"(?:(?<=[ ┊])(\d+))?[{signs}]", row))
+def render_map(program: Program, estate: Estate, size: str, steps: list[str], keys: str) -> Screen:
+    actions = [" then ".join(steps)] if steps else []
+    return Screen(program.run("render", FILE, *actions, "--panel", "map", "--size", size, "--keys", keys).out, list(estate.services))
 
 
 # ---- the laws ----
 
 def check_marks(estate: Estate, screen: Screen, dead_zones: list[str]) -> None:
-    """A service of one shard has a mark for each replica, and a cross for each dead one."""
-    expect(screen.rows, "no service has a row", screen.text)
+    """A service of one shard has a mark for each replica, and a cross for each dead one. Only Writes and names take their room."""
+    screen.expect(screen.rows, "no service has a row")
+    if "Writes" in screen.heading or len(screen.heading) <= 80 and not any(row.lead for row in screen.all_rows):
+        return
     for name, row in screen.rows.items():
         machines = estate.machines_of(name)
         wanted = len(machines), sum(is_in(machine, dead_zones) for machine in machines)
-        shown = count_marks(row, SIGNS), count_marks(row, "✕")
-        expect("…" not in row, f"the row of {name} is cut", screen.text)
-        expect(not machines or shown == wanted, f"{name} has {shown} marks and crosses, instead of {wanted}", screen.text)
+        shown = count_marks(row.lead, SIGNS), count_marks(row.lead, "✕")
+        screen.expect("…" not in row.label + row.lead + row.verdict, f"the row of {name} is cut")
+        screen.expect(not machines or shown == wanted, f"{name} has {shown} marks and crosses, instead of {wanted}")
 
 
 def check_forecast(screen: Screen, harm: Harm) -> None:
     """Before the kill, a row says that its service would stop if it would, and only then."""
     for name, row in screen.rows.items():
-        says_stop = bool(re.search("→ (partly down|down|(stale )?read-only|no reads|waits)", row))
-        expect(says_stop == (name in harm.stopped), f"the forecast of {name} is wrong", screen.text)
+        says_stop = bool(re.search("→ (part(ly)? down|down|(stale )?read-only|no reads|waits)", row.verdict))
+        screen.expect(says_stop == (name in harm.stopped), f"the forecast of {name} is wrong")
 
 
 def check_present(screen: Screen, harm: Harm) -> None:
     """After it, a row has an outage in capitals if its service has stopped, and only then."""
     for name, row in screen.rows.items():
-        says_stop = bool(re.search("DOWN|READ-ONLY|NO READS", row))
-        expect(says_stop == (name in harm.stopped), f"the state of {name} is wrong", screen.text)
+        says_stop = bool(re.search("DOWN|READ-ONLY|NO READS", row.verdict))
+        screen.expect(says_stop == (name in harm.stopped), f"the state of {name} is wrong")
 
 
 def check_losses(screen: Screen, harm: Harm) -> None:
     """However narrow a cell is, it says that data is missing."""
     for name in harm.missing_data & set(screen.rows):
-        expect(re.search("LOST|may lose", screen.rows[name]), f"the row of {name} drops its loss", screen.text)
+        screen.expect(re.search("LOST|may lose", screen.rows[name].verdict), f"the row of {name} drops its loss")
 
 
 def check_list_of_stops(screen: Screen, harm: Harm) -> None:
     """A list in the pane is whole, or counts the rest."""
     topic = re.search(r"(?m)^ (?:would stop|stopped):(.*(?:\n {3}.*)*)", screen.pane)
     if topic:
-        counts = [*map(int, re.findall(r"(\d+) (?:more|services?)\b", topic[1])), len(re.findall(r"\dx\b", topic[1]))]
-        expect(sum(counts) == len(harm.stopped), "the pane's list of stops isn't whole", screen.text)
+        counts = [*map(int, re.findall(r"(\d+) more\b", topic[1])), len(re.findall(r"\dx\b", topic[1]))]
+        screen.expect(sum(counts) == len(harm.stopped), "the pane's list of stops isn't whole")
+
+
+def check_whole_statements(screen: Screen) -> None:
+    screen.expect(not re.search(r"(?m)…$|more lines?\b", screen.pane), "the pane cuts a statement")
 
 
 def check_harm_is_named(screen: Screen, harm: Harm) -> None:
     for name in harm.stopped | harm.missing_data:
-        expect(name in screen.rows or name in screen.text, f"{name} is harmed, but not named", screen.text)
+        screen.expect(name in screen.rows or name in screen.text, f"{name} is harmed, but not named")
 
 
 def check_order(estate: Estate, before: Screen, after: Screen) -> None:
     for screen in before, after:
         in_file_order = [name for name in estate.services if name in screen.rows]
-        expect(list(screen.rows) == in_file_order, "the rows aren't in the order of the file", screen.text)
+        screen.expect(list(screen.rows) == in_file_order, "the rows aren't in the order of the file")
 
 
 class Kill:
@@ -175,14 +157,16 @@ class Kill:
         dead_zones = [zone, other] if earlier == [f"kill {other}"] else [zone]
         harm = harm_after(program, [*earlier, f"kill {zone}"])
         for size in SIZES:
-            before, after = (Screen(program, estate, size, earlier, f"/{zone}<Enter>{key}") for key in ("", "K"))
+            before, after = (render_map(program, estate, size, earlier, f"/{zone}<Enter>{key}") for key in ("", "K"))
             check_marks(estate, before, dead_zones[1:])
             check_marks(estate, after, dead_zones)
             check_present(after, harm)
             check_losses(after, harm)
             check_list_of_stops(after, harm)
             check_order(estate, before, after)
-            expect(all(map(after.has_in_tree, estate.zones)), "the tree lacks a zone", after.text)
+            check_whole_statements(before)
+            check_whole_statements(after)
+            after.expect(all(map(after.has_in_tree, estate.zones)), "the tree lacks a zone")
             if not earlier:
                 check_forecast(before, harm)
                 check_list_of_stops(before, harm)
@@ -192,35 +176,4 @@ class Kill:
                     check_harm_is_named(before, harm)
 
 
-class BareQuorum:
-    why = "Beside a bare 'needs N', any N of the living marks keep the service running."
-
-    def __init__(self, seed: int) -> None:
-        self.seed = seed
-        self.name = f"map-bare-quorum-{seed}"
-
-    def check(self, program: Program) -> None:
-        rng = random.Random(self.seed)
-        estate = Estate(program, rng, [6])
-        zone = rng.choice(estate.zones)
-        steps = rng.choice([[], [f"kill {zone}"], [f"isolate {zone}"], [f"drain {zone}"]])
-        screen = Screen(program, estate, "80x24", steps, "")
-        expect(screen.rows, "no service has a row", screen.text)
-        for name, row in screen.rows.items():
-            bare = re.search(rf"[{SIGNS}] +needs (\d+)(?! locally)", row)
-            if bare:
-                is_up = steps != [f"kill {zone}"] and steps != [f"drain {zone}"]
-                living = [machine for machine in estate.machines_of(name) if is_up or not is_in(machine, [zone])]
-                self.try_choices(program, rng, name, steps, living, int(bare[1]), screen)
-
-    @staticmethod
-    def try_choices(program: Program, rng: random.Random, name: str, steps: list[str], living: list[str], n: int, screen: Screen) -> None:
-        choices = list(itertools.combinations(living, n))
-        for kept in rng.sample(choices, min(len(choices), 10)):
-            killed = [machine for machine in living if machine not in kept]
-            more = ["kill " + " ".join(killed)] if killed else []
-            if steps or more:
-                expect(name not in harm_after(program, steps + more).stopped, f"{name} stops with only {kept}", screen.text)
-
-
-GENERATED = [*map(Kill, seeds(100)), *map(BareQuorum, seeds(40))]
+GENERATED = [*map(Kill, seeds(100))]

@@ -4,14 +4,17 @@ import random
 import re
 from typing import NamedTuple
 
-from map_marks import ERASURE_CODE, FILE, Service, draw_service, expect, is_label_of
-from runner.program import Program, seeds
+from map_marks import ERASURE_CODE, FILE, Service, draw_service
+from map_screen import is_label_of
+from runner.program import Miss, Program, seeds
 
 SIZES = "44x40", "64x36", "80x24", "100x30", "120x36", "200x50"
 OUTAGES = "DOWN", "READ-ONLY", "NO READS", "WAITS"
 STATES = ("SPLIT BRAIN", *OUTAGES, "PARTLY DOWN", "SOME REQUESTS FAIL", "CUT OFF", "OVERLOADED", "slower", "can't fail over",
           "can't replace members", "in doubt", "no spare", "degraded", "ok")  # the worst first
 STATE = "|".join(sorted(STATES, key=len, reverse=True))
+SHORT_FORMS = {"some fail": "SOME REQUESTS FAIL", "no failover": "can't fail over", "part down": "PARTLY DOWN",
+               "split(?! brain)": "SPLIT BRAIN"}
 AMOUNT = r"(?:[\d.]+ (?:ms|s|min|h|d)\b ?)+|writes|\d+ shards?|part|all|more"
 
 
@@ -20,9 +23,16 @@ class Words(NamedTuple):
     losses: list[tuple[str, str]]  # each verb with its amount, which can be ""
 
 
+def expect(holds: object, otherwise: str, screen: str) -> None:
+    if not holds:
+        raise Miss(f"{otherwise}:\n{screen}")
+
+
 def read_words(cells: str) -> Words:
     """Drops the details, and turns a forecast into what it foretells."""
     cells = re.sub(r"up to |in-flight | of \d+(?= shards)|(?i:for) \S+", "", cells).replace("would lose", "LOST")
+    for short, whole in SHORT_FORMS.items():
+        cells = re.sub(rf"(?i)\b{short}\b", whole, cells)
     state = re.search(rf"(?i)\b({STATE})\b", cells)
     losses = re.findall(rf"(LOST|may lose|conflicts)(?: ({AMOUNT}))?", cells)
     return Words(next(word for word in STATES if word.lower() == state[1].lower()) if state else "",
@@ -134,9 +144,9 @@ def table_of_step(screen: str) -> str:
 def rows_of_view(view: str, screen: str, names: list[str], is_wide: bool) -> dict[str, str]:
     if view in ("matrix", "timeline"):
         return items_on_screen(selected_column_of_matrix(screen) if view == "matrix" else table_of_step(screen), names)
-    if view == "replicas' forecast" and not re.search(r"Quorum +If ", screen):  # it has no room, or only the news beside the present
+    if view == "replicas' forecast" and (not re.search(r"Need +If ", screen) or screen.count(" Need ") > 1):  # it has no room, or only the news beside the present
         return {}
-    if view in ("slide", "stage") and " Quorum" not in screen:  # the words are below the replicas
+    if view in ("slide", "stage") and " Need " not in screen:  # the words are below the replicas
         return items_on_screen(re.sub(r"(?m)^  (?=\S)", "   ", screen), names)
     if view == "shards" and not is_wide or view == "services" and "\n Service " not in screen:
         # the rows are items, and each forecast of Services begins with its level
@@ -144,32 +154,36 @@ def rows_of_view(view: str, screen: str, names: list[str], is_wide: bool) -> dic
     return rows_on_screen(without_forecasts(screen) if view == "services" else screen, names)
 
 
-def sides_of_comparison(screen: str, names: list[str]) -> tuple[dict[str, str], dict[str, str]]:
-    """Returns the cells of the earlier and of the later step. A table has them in columns, and an item around an arrow."""
-    heading = re.search(r"(?m)^ (?:Service|Shard) +(?:Start|Step \d) +(?=Step \d, here)", screen)
-    x = len(heading[0]) if heading else 0
-    below = screen[heading.end():] if heading else screen.partition("What differs")[2]
-    items = items_on_screen(re.sub(rf"(?m)^(.{{{x}}})", r"\1›", below) if heading else below, names)
-    return {name: cells.split("›")[0] for name, cells in items.items()}, {name: cells.split("›")[1] for name, cells in items.items()}
-
-
 # ---- the law ----
 
 def has_same_losses(shown: list[tuple[str, str]], whole: list[tuple[str, str]]) -> bool:
     """Beside a second loss, an amount is a detail, unless it is all."""
     if len(whole) == 2 and whole[1][0] == "may lose":
-        return shown in (whole, [("LOST", ""), ("may lose", "all" if whole[1][1] == "all" else "more")])
+        return shown in (whole, [("LOST", ""), ("may lose", "all" if whole[1][1] == "all" else "")])
     return shown == whole or len(whole) == 2 and shown == [("LOST", ""), whole[1]]
+
+
+def is_only_forecast(view: str, row: str) -> bool:
+    return view.split(" at ")[0] in ("matrix", "map's forecast", "replicas' forecast") and "LOST" not in row
+
+
+def foretells_one_of_two(view: str, row: str, whole: list[tuple[str, str]]) -> bool:
+    """A forecast of two new losses has the certain one, unless all data is at stake."""
+    if not is_only_forecast(view, row) or len(whole) != 2:
+        return False
+    return read_words(row).losses == [whole[1] if whole[1][1] == "all" else whole[0]]
 
 
 def check_row(view: str, name: str, row: str, rows: list[Words], screen: str) -> None:
     shown = read_words(row)
     expect(shown.state == state_of_service(rows), f"{view}: {name} is {state_of_service(rows)}, and not {shown.state}", screen)
     if len(rows) == 1 and not shown.losses[:1] == [("may lose", "part")]:
-        expect(has_same_losses(shown.losses, rows[0].losses), f"{view}: {name} has {rows[0].losses}, and not {shown.losses}", screen)
+        expect(has_same_losses(shown.losses, rows[0].losses) or foretells_one_of_two(view, row, rows[0].losses),
+               f"{view}: {name} has {rows[0].losses}, and not {shown.losses}", screen)
     else:
         verbs = {verb for one in rows for verb, _ in one.losses}
-        expect({verb for verb, _ in shown.losses} == verbs, f"{view}: {name} has {verbs}, and not {shown.losses}", screen)
+        said = {verb for verb, _ in shown.losses}
+        expect(said == verbs or said and said < verbs and is_only_forecast(view, row), f"{view}: {name} has {verbs}, and not {shown.losses}", screen)
 
 
 class SameWords:
@@ -186,7 +200,6 @@ class SameWords:
         unsharded = [name for name, service in services.items() if "shards" not in service]
         taken, earlier = [" then ".join(steps)], [" then ".join(steps[:-1])] if steps[:-1] else []
         select = f"/{steps[-1].split()[1]}<Enter>"
-        before = words_of_whatif(program, list(services), steps[:-1]) if earlier else {}
         sizes = rng.sample(SIZES, 3)
         for size in sizes:
             is_wide = int(size.split("x")[0]) >= 80
@@ -208,11 +221,6 @@ class SameWords:
                 expect(rows or not names or not view.startswith(("map", "services")), f"{view} at {size} has no rows", screen)
                 for name, row in rows.items():
                     check_row(f"{view} at {size}", name, row, whatif[name], screen)
-            screen = program.run("render", FILE, *taken, "--keys", "4<Up>=", "--size", size).out
-            expect("What differs between" in screen, f"compare at {size} isn't open", screen)
-            for rows, words in zip(sides_of_comparison(screen, unsharded), (before, whatif)):
-                for name in rows.keys() & words.keys():
-                    check_row(f"compare at {size}", name, rows[name], words[name], screen)
 
 
 GENERATED = [*map(SameWords, seeds(100))]

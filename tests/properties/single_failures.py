@@ -143,7 +143,7 @@ def compare_can(answer: Any, place: str, new: Facts, then: Facts) -> None:
 
 def compare_grid(screen: str, place: str, before: Facts, then: Facts) -> None:
     """Reads the column with the forecast for a step that is being typed."""
-    heading = re.search(r"^(.*\bQuorum\b.*)(If you press|After) Enter.*\n((?s:.*?))^ (would|also) (also )?stop ", screen, re.MULTILINE)
+    heading = re.search(r"^(.*\bNeed\b.*)(If you press|After) Enter.*\n((?s:.*?))^ (would|also) (also )?stop ", screen, re.MULTILINE)
     if not heading:
         raise Miss("the grid has no forecast")
     cells = [(re.findall("[a-z]+", line)[0], line[min(len(heading[1]), f"{line}→".index("→")):]) for line in heading[3].splitlines()
@@ -158,7 +158,8 @@ def compare_grid(screen: str, place: str, before: Facts, then: Facts) -> None:
             "the grid has other lost clients")
     worse = stopped | services_with("lose|fail")
     require(worse >= services_of(then.broken["data"]), place, "the grid misses a loss")
-    require(worse | services_with("pause") >= then.pauses, place, "the grid misses a pause")
+    paused = " ".join(re.findall(r"(?m)^ pauses: .*(?:\n {3}.*)*", screen))
+    require(all(name in paused for name in then.pauses - worse), place, "the grid misses a pause")
 
 
 class Trial:

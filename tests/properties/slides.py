@@ -42,6 +42,17 @@ def read_table(screen, heading, names):
     return table
 
 
+def read_grid(screen, names):
+    """Returns the cells Now and Data of each service."""
+    heading = re.search(r"(?m)^(.* Need +)(Now +)Data *", screen)
+    if not heading:
+        raise Miss("the grid has no columns Now and Data")
+    now_x, data_x = len(heading[1]), len(heading[1] + heading[2])
+    rows = reversed([line for line in screen[heading.end():].splitlines() if cells(line)[0] in names and len(line) > now_x])
+    return {cells(line)[0]: {"Now": cells(line[now_x:])[0], "Data": cells(line[data_x:])[0]} for line in rows
+            if re.search(r"[\d-] +$", line[:now_x])}
+
+
 def read_answers(screen, names):
     """Returns the answers in the tables below the grid. Only a narrow screen has all of them."""
     headings = r"^  +(?:Runs|Spare|Data los|Sides that|Outage|Writes in|Reads in|Write latency|A read|Traffic).*"
@@ -98,7 +109,7 @@ class Lesson:
         document = json.loads(program.run("whatif", self.path, *actions, "--format", "json")[1])
         names = [service["name"] for service in document["services"]]
         rows = read_table(program.run("whatif", self.path, *actions)[1], r"Quorum  +Now", names)
-        grid = read_table(screen, r"Quorum  +Now", names)
+        grid = read_grid(screen, names)
         for name, row in rows.items():
             if row["Now"] == "SPLIT BRAIN" and grid[name]["Data"] in ("same so far", "no conflict yet"):
                 grid[name]["Data"] = row["Data"]  # whatif assumes that both sides have written

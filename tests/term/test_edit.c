@@ -443,7 +443,7 @@ static void a_replica__becomes_the_leader(void **state)
 	struct harness *h = open_shop();
 
 	(void)state;
-	press(h, DOWN RIGHT "L", "★ b1");
+	press(h, DOWN RIGHT "L", "b1 in zone-b (leader)");
 	press(h, "Ey", "Wrote shop.yaml");
 	quit(h, "q");
 	assert_file("shop.yaml", swapped);

@@ -61,13 +61,13 @@ static void a_class__sees_the_question_and_then_the_answer(void **state)
 	harness_send(teacher, " ");
 	assert_true(harness_wait(class, " run?", PATIENCE));
 	harness_send(teacher, " ");
-	assert_true(harness_wait(teacher, SAYS_QUORUM(2, 2), PATIENCE));
+	assert_true(harness_wait(teacher, "2/3", PATIENCE));
 	assert_true(harness_wait_gone(class, " run?", PATIENCE));
-	assert_true(harness_wait(class, SAYS_QUORUM(2, 2), PATIENCE));
+	assert_true(harness_wait(class, "2/3", PATIENCE));
 	assert_null(strstr(harness_screen(class), "( ) partly"));
 	harness_send(teacher, ".");
 	assert_true(harness_wait(teacher, "audience is black", PATIENCE));
-	assert_true(harness_wait_gone(class, SAYS_QUORUM(2, 2), PATIENCE));
+	assert_true(harness_wait_gone(class, "2/3", PATIENCE));
 	quit(teacher);
 	assert_true(harness_wait_bytes(class, "\033[?25h", PATIENCE));
 	harness_free(class);

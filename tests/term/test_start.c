@@ -81,7 +81,7 @@ static void a_scenario__begins_at_its_start_with_its_steps_ahead(void **state)
 	assert_true(harness_wait(h, "step 0 of 1", PATIENCE));
 	assert_true(harness_wait(h, "] next step", PATIENCE));
 	harness_send(h, "]");
-	assert_true(harness_wait(h, "DOWN, may lose all", PATIENCE));
+	assert_true(harness_wait(h, "may lose all", PATIENCE));
 	quit(h);
 }
 

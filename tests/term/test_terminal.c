@@ -360,7 +360,9 @@ static void the_linux_console__is_shown_in_ascii(void **state)
 	struct harness *h = started((const char *[]){"TERM=linux", NULL});
 
 	assert_ascii_only(h);
-	stop_quietly(h);
+	harness_send(h, "q");
+	assert_int_equal(harness_stop(h), 0);
+	harness_free(h);
 }
 
 static void a_light_background__gets_dark_colours(void **state)

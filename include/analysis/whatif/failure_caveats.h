@@ -53,10 +53,4 @@ bool list_caveats(struct analysis *a, struct caveat_filter only, caveat_list *re
 /* Appends the services that a dead network has cut off already. */
 void list_cut_off_services(const struct state *s, caveat_list *ret);
 
-struct caveat_counts {
-	uint32_t of[CAVEAT_KINDS];
-}; /* in services */
-/* Adds the caveats of a failure to its total. Each counts for IMPACT_ANY, too. */
-void forecast_total_add_caveats(struct forecast_total *total, const struct caveat_counts *n);
-
 #endif

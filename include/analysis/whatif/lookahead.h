@@ -12,8 +12,6 @@
 
 /* ---- failures ---- */
 
-/* Returns what would newly break in all shards if the `n` places failed at once. */
-struct forecast_total lookahead_total(struct state *s, const place_id *failed, uint32_t n);
 /* Counts the services that would stop if a place failed, plus those that would miss data. */
 uint32_t lookahead_service_harm(struct state *s, place_id failed);
 /* Returns the outcome that a shard would have if the `n` places failed at once. */

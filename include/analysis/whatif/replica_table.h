@@ -9,6 +9,7 @@
 #define ANALYSIS_WHATIF_REPLICA_TABLE_H
 
 #include "analysis/whatif/shard_snapshot.h"
+#include "analysis/whatif/side_writes.h"
 #include "model/model.h"
 
 /* ---- columns: replica_columns.c ---- */
@@ -50,6 +51,7 @@ struct replica_source {
 	const uint8_t *strains; /* [ndomains] enum strain */
 	uint8_t *crowding;      /* [nshards] zeros at first; tables of one model can share it */
 	const uint16_t *sides;  /* [ndomains] see engine/network/partition_sides.h */
+	const struct side_clients *clients; /* for the `writes` of the rows */
 	/* show the simulated winner of an election, although another could have won */
 	bool picks_winners;
 };
@@ -58,6 +60,7 @@ struct replica_row {
 	uint32_t service;
 	uint32_t first, nshards; /* the first of its shards, and their number */
 	uint32_t snapshot;       /* see replica_row_snapshot */
+	struct side_writes writes;
 	bool flagged;
 	bool is_crowded; /* its shards have a fullest branch */
 	/*

@@ -27,13 +27,26 @@ static inline bool replica_serves_nothing(enum replica_state state)
 /* What a running shard can't do because its coordinator is down. */
 enum handicap { HANDICAP_NONE, HANDICAP_NO_NEW_MEMBERS, HANDICAP_NO_FAILOVER };
 
+/*
+ * A quorum as numbers of one unit: the members that count now, all that could, and how many a write
+ * takes. `need` is 0 if no such numbers are true, as in a split brain.
+ */
+struct quorum_figures {
+	uint32_t up, of, need;
+};
+
+/* Orders those without numbers first, and then those with the least to spare. */
+int quorum_figures_compare(struct quorum_figures a, struct quorum_figures b);
+
 struct shard_snapshot {
 	struct outcome outcome;
 	/* the outcome's flags, SHARD_WAITS, SHARD_PART_REMAINS, and spares that hidden parts lack */
 	shard_flags flags;
 	struct missing_data missing; /* from state_missing_data() */
 	struct quorum_count quorum;
+	struct quorum_figures figures; /* that count; a primary counts together with its standbys */
 	uint32_t local_need; /* if it counts local quorums, the votes of each; otherwise 0 */
+	domain_id failed_quorum; /* where the one of them is that `figures` counts, or NO_DOMAIN */
 	bool omits_witnesses; /* one is up, but only the voters with data count */
 	uint32_t waits_for; /* the dependency that keeps it from working, or NO_SERVICE */
 	uint32_t limited_by; /* the dependency because of which some requests fail, or NO_SERVICE */

@@ -18,6 +18,8 @@
 #include "analysis/whatif/loss_groups.h"
 
 #define WORST_MAX_SIZE 8 /* domains in a set */
+/* The search counts broken shards, and people get a finer order, which takes more of its sets. */
+#define WORST_MAX_RANKED ((size_t)1000)
 
 struct worst_set {
 	place_id *domains; /* `size` of them, in byte order of their paths */

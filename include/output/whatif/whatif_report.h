@@ -31,6 +31,14 @@ void whatif_text(FILE *out, struct state *s, const struct whatif_question *q);
 void whatif_json(FILE *out, const char *file, struct state *s, const struct step *steps,
                  size_t nsteps, bool each_step);
 
+/* Gets each answer of the text, the one about the last step last. */
+struct answer_sink {
+	void (*put)(void *context, struct document *answer);
+	void *context;
+};
+/* Like whatif_text(), but leaves the layout to the caller. */
+void whatif_describe(struct answer_sink sink, struct state *s, const struct whatif_question *q);
+
 /* a state and the steps that led to it */
 struct state_after_steps { const struct state *state; const struct step *steps; size_t nsteps; };
 

@@ -1,8 +1,8 @@
 /*
  * cell_words - the cells State, Data and Detail of a service, in the words of `whatif`.
  *
- * Each cell has one word from vocabulary.h. A view may leave out its details, but never uses
- * another word. The texts are static, or belong to the arena.
+ * Each cell has one word from vocabulary.h. A view may leave out its details, or use its one short
+ * form. The texts are static, or belong to the arena.
  */
 #ifndef OUTPUT_WORDS_CELL_WORDS_H
 #define OUTPUT_WORDS_CELL_WORDS_H
@@ -13,7 +13,13 @@
 struct cell_text {
 	const char *word;     /* "WAITS", "LOST, may lose all" */
 	const char *detailed; /* "WAITS FOR etcd", "LOST 30 s, may lose all"; or else the word again */
+	const char *brief;    /* "SOME FAIL", "may lose writes"; or else the word again */
 };
+
+static inline struct cell_text cell_text_of(const char *text)
+{
+	return (struct cell_text){text, text, text};
+}
 
 /* Returns the health that State is about. A pause is only a detail. */
 enum health health_of_state(const struct service_health *c);

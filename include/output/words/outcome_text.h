@@ -128,13 +128,8 @@ void document_add_workaround(struct document *doc, const struct offered_change *
 /* Adds `sides` for a partition: the places of each, and what its clients can write to. */
 void document_add_sides(struct document *doc, const struct outcome_table *t,
                         const unknown_bits *doubts);
-/*
- * Adds one line for each of a few sides, with the services that accept its writes, or only with
- * their number. In both, one in doubt doesn't count as accepting. `doubts` is [nshards], or NULL
- * for those of the table.
- */
-void document_add_writers_of_sides(struct document *doc, const struct outcome_table *t,
-                                   const unknown_bits *doubts, bool only_counts);
+/* Adds a line with the domains of each side. Its subject is the number of the side. */
+void document_add_names_of_sides(struct document *doc, const struct outcome_table *t);
 
 /* ---- outcome_text.c ---- */
 

@@ -121,13 +121,21 @@ static struct harm_cause explain_partition(const struct state *s, const struct o
 	return (struct harm_cause){.kind = HARM_HAS_OTHER_CAUSE};
 }
 
+static bool are_all_replicas_down(const struct state *s, const struct shard_why *why)
+{
+	for (uint32_t i = 0; i < why->nreplicas; i++)
+		if (is_in_member_set(why, COUNT_REPLICAS, i) && !is_replica_down(s, why, i))
+			return false;
+	return true;
+}
+
 struct harm_cause harm_cause_of(const struct state *s, const struct outcome_line *line,
                                 const struct shard_why *why)
 {
 	const struct shard_snapshot *now = line->now;
 	struct harm_cause cause = {.kind = HARM_HAS_OTHER_CAUSE};
 
-	if (state_partitioned(s))
+	if (state_partitioned(s) && !are_all_replicas_down(s, why))
 		return explain_partition(s, line, why);
 	if (now->waits_for != NO_SERVICE || now->outcome.is_cut_short || why->waiting ||
 	    now->outcome.incomplete)

@@ -282,12 +282,3 @@ const struct failure_caveat *caveat_at_level(struct analysis *a, uint32_t servic
 			return &all[i];
 	return NULL;
 }
-
-void forecast_total_add_caveats(struct forecast_total *total, const struct caveat_counts *n)
-{
-	total->in_doubt += n->of[CAVEAT_DOUBT];
-	if (!total->count[IMPACT_ANY]) /* doubts don't change the order of certain harm */
-		total->count[IMPACT_ANY] = n->of[CAVEAT_DOUBT];
-	forecast_total_add(total, impacts_of(SHARD_OVERLOAD, 0), n->of[CAVEAT_OVERLOAD]);
-	forecast_total_add(total, impacts_of(SHARD_CUT_OFF, 0), n->of[CAVEAT_CUT_OFF]);
-}

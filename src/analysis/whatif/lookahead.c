@@ -17,15 +17,6 @@ static struct sweep sweep_for_shard(struct state *s, uint32_t shard)
 	return sweep;
 }
 
-struct forecast_total lookahead_total(struct state *s, const place_id *failed, uint32_t n)
-{
-	CLEANUP(sweep_end) struct sweep sweep = sweep_begin(s);
-	struct step_delta delta;
-
-	state_last_delta(sweep_fail(&sweep, failed, n), &delta);
-	return delta.harm;
-}
-
 uint32_t lookahead_service_harm(struct state *s, place_id failed)
 {
 	const struct model *m = engine_model(state_engine(s));

@@ -246,6 +246,9 @@ static void add_shard(struct replica_table *t, uint32_t shard)
 	const struct known_snapshot *k = &f->snapshots.at[f->snapshot_of[shard]];
 
 	t->row_of[shard] = find_row(t, shard, k);
+	if (t->source.clients)
+		side_writes_add_shard(&t->rows.at[t->row_of[shard]].writes, t->source.state,
+		                      t->source.clients, shard);
 	if (k->has_reserves) {
 		note_last_reserve(t, shard, k->states, REPLICA_FOLLOWS);
 		note_last_reserve(t, shard, k->states, REPLICA_BACKS_UP);

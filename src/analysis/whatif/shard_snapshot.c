@@ -1,6 +1,7 @@
 /* shard_snapshot - reduces the explanation of a shard to what a table shows of it. */
 #include "analysis/whatif/shard_snapshot.h"
 
+#include "base/sort.h"
 #include "base/table.h"
 #include "engine/evaluate.h"
 #include "model/service.h"
@@ -55,6 +56,109 @@ static void add_parts(struct shard_snapshot *now, const struct state *s,
 			if (decides_about_replica(m, shard, why->shard))
 				add_part(now, s, why, shard);
 	}
+}
+
+/* ---- the quorum as plain numbers ---- */
+
+/* Returns whether a standby would replace the primary without a person, as things are now. */
+static bool can_standby_take_over(const struct shard_why *w)
+{
+	return !w->need_freezes && (outcome_has_spare(&w->outcome) || !outcome_is_running(&w->outcome));
+}
+
+/* Counts a primary, and the standbys that a write requires or that take over automatically. */
+static struct quorum_figures count_primary(const struct shard_why *w, bool is_up)
+{
+	const struct semantics *sem = shard_semantics(w->model, w->shard);
+	struct quorum_figures f = {.up = is_up, .of = 1, .need = 1 + sem->min_standbys};
+	const bool counts_now = is_up && (sem->min_standbys || can_standby_take_over(w));
+
+	ARRAY_EACH(r, w->replicas, w->nreplicas) {
+		const bool is_required = sem->min_standbys &&
+		                         (r->role == ROLE_STANDBY || r->role == ROLE_LEARNER);
+
+		if (!is_required && !(r->role == ROLE_STANDBY && semantics_promote_automatically(sem)))
+			continue;
+		f.of++;
+		f.up += counts_now && r->live;
+	}
+	return f;
+}
+
+static uint32_t count_voters_with_data(const struct shard_why *w)
+{
+	uint32_t n = 0;
+
+	ARRAY_EACH(r, w->replicas, w->nreplicas)
+		n += r->role < ROLES && role_info[r->role].votes && role_info[r->role].holds_data;
+	return MIN(n, shard_copies(w->model, w->shard));
+}
+
+/* Without a leader, no vote counts. */
+static struct quorum_figures count_leaderless(const struct shard_why *w)
+{
+	const struct term_result *votes = w->write.tallies;
+
+	if (!w->write.ntallies || votes->term->scope != SCOPE_WHOLE)
+		return (struct quorum_figures){.of = count_voters_with_data(w), .need = 1};
+	if (votes->of == 1)
+		return count_primary(w, false);
+	return (struct quorum_figures){.of = votes->of, .need = votes->need};
+}
+
+/* Returns the term of the local quorum that has the least to spare, if it counts those. */
+static const struct term_result *find_local_term(const struct shard_why *w,
+                                                 const struct shard_snapshot *now)
+{
+	const struct verdict_why *quorum = now->quorum.for_reads ? &w->read : &w->write;
+
+	ARRAY_EACH(t, quorum->tallies, now->local_need ? quorum->ntallies : 0)
+		if (t->term->scope == SCOPE_LOCAL && t->term->level == now->quorum.level &&
+		    t->scarce_domain != NO_DOMAIN)
+			return t;
+	return NULL;
+}
+
+static struct quorum_figures find_figures(const struct shard_why *w,
+                                          const struct shard_snapshot *now)
+{
+	const struct quorum_count *q = &now->quorum;
+
+	if (w->outcome.split)
+		return (struct quorum_figures){0};
+	if (now->omits_witnesses)
+		return (struct quorum_figures){q->up, MAX(count_voters_with_data(w), q->up), q->needed};
+	switch (q->unit) {
+	case UNIT_PRIMARY:
+		return count_primary(w, q->up > 0);
+	case UNIT_LEADER:
+		return count_leaderless(w);
+	case UNIT_STANDBYS:
+		return (struct quorum_figures){q->up + 1, q->of + 1, q->needed + 1};
+	default:
+		return (struct quorum_figures){q->up, q->of ? q->of : MAX(count_voters_with_data(w), q->up),
+		                               q->needed};
+	}
+}
+
+/* A side of a partition can't count the members of a quorum on another side. */
+static void count_failed_local_quorum(struct shard_snapshot *now, const struct shard_why *w)
+{
+	const struct term_result *t = find_local_term(w, now);
+
+	now->failed_quorum = NO_DOMAIN;
+	if (!t || t->scarce_have >= t->scarce_need || !now->figures.need || now->voters_apart)
+		return;
+	now->figures = (struct quorum_figures){t->scarce_have, t->scarce_of, t->scarce_need};
+	now->failed_quorum = t->scarce_domain;
+}
+
+int quorum_figures_compare(struct quorum_figures a, struct quorum_figures b)
+{
+	const int by_spare = ORDER((int64_t)a.up - a.need, (int64_t)b.up - b.need);
+
+	return order_by(order_by(ORDER(a.need > 0, b.need > 0), by_spare),
+	                order_by(ORDER(b.need, a.need), ORDER(a.of, b.of)));
 }
 
 /* ---- the snapshot ---- */
@@ -195,6 +299,8 @@ struct shard_snapshot snapshot_of(const struct state *s, const struct shard_why 
 		now.speakers[1] = why->speakers[1];
 	}
 	add_parts(&now, s, why);
+	now.figures = find_figures(why, &now);
+	count_failed_local_quorum(&now, why);
 	return now;
 }
 

@@ -16,6 +16,7 @@
 /* The steps while they are played. */
 struct played_steps {
 	const struct whatif_question *q;
+	struct answer_sink sink;
 	struct state *state;
 	struct load_report load;
 	struct document form; /* about the current step, with what earlier ones have left */
@@ -156,7 +157,7 @@ static void add_earlier_step(struct played_steps *p, const struct outcome_table 
 	document_subject(&p->form, "%zu. %s", p->ntaken, sb_text(&step));
 }
 
-static void report_earlier_step(FILE *out, struct played_steps *p)
+static void report_earlier_step(struct played_steps *p)
 {
 	CLEANUP(outcome_table_release) struct outcome_table t;
 
@@ -165,8 +166,7 @@ static void report_earlier_step(FILE *out, struct played_steps *p)
 		set_headline(p, &t, false);
 		CLEANUP(ways_out_release) struct ways_out *ways = ways_out_find(t.state);
 		document_add_state(&p->form, &t, ways, DETAIL_ALL);
-		document_print(out, &p->form, p->q->look);
-		fputc('\n', out);
+		p->sink.put(p->sink.context, &p->form);
 		document_release(&p->form);
 		p->nactions = p->nidle = 0;
 	} else {
@@ -238,19 +238,22 @@ static void offer_partial_return(struct played_steps *p)
 	                                 q->nsteps - q->nfound));
 }
 
-void whatif_text(FILE *out, struct state *s, const struct whatif_question *q)
+void whatif_describe(struct answer_sink sink, struct state *s, const struct whatif_question *q)
 {
-	CLEANUP(played_steps_release) struct played_steps p = {
-		.q = q, .state = s, .form.model = engine_model(state_engine(s))};
+	CLEANUP(played_steps_release)
+	struct played_steps p = {
+		.q = q,
+		.sink = sink,
+		.state = s,
+		.form = {.model = engine_model(state_engine(s)), .is_verbose = q->detail == DETAIL_ALL}};
 	CLEANUP(answer_basis_release) struct answer_basis basis;
 	CLEANUP(outcome_table_release) struct outcome_table t;
 
-	plan_notice_print(out, p.form.model);
 	load_report_begin(&p.load, s);
 	while (p.ntaken < q->nsteps) {
 		take_step(&p);
 		if (p.ntaken < q->nsteps)
-			report_earlier_step(out, &p);
+			report_earlier_step(&p);
 	}
 	answer_basis_find(s, BASIS_OF_ALL(WHOLE_BASIS), &basis);
 	begin_table(&t, &p, &basis.doubts);
@@ -265,5 +268,31 @@ void whatif_text(FILE *out, struct state *s, const struct whatif_question *q)
 	if (p.has_blocked_return)
 		offer_partial_return(&p);
 	add_unknowns(&p, &basis);
-	document_print(out, &p.form, q->look);
+	sink.put(sink.context, &p.form);
+}
+
+/* ---- printing ---- */
+
+struct answer_printer {
+	FILE *out;
+	struct text_look look;
+	bool has_printed;
+};
+
+static void print_answer(void *context, struct document *answer)
+{
+	struct answer_printer *printer = context;
+
+	if (printer->has_printed)
+		fputc('\n', printer->out);
+	document_print(printer->out, answer, printer->look);
+	printer->has_printed = true;
+}
+
+void whatif_text(FILE *out, struct state *s, const struct whatif_question *q)
+{
+	struct answer_printer printer = {.out = out, .look = q->look};
+
+	plan_notice_print(out, engine_model(state_engine(s)));
+	whatif_describe((struct answer_sink){print_answer, &printer}, s, q);
 }

@@ -28,6 +28,24 @@ const char *state_word(const struct service_health *c, bool is_in_doubt)
 	return health_word_alone(state);
 }
 
+/* Returns a word that fits a narrow column, in a forecast also after an arrow. */
+static const char *brief_state_word(const struct service_health *c, const char *word,
+                                    enum mood mood)
+{
+	const enum health state = health_of_state(c);
+
+	if (c->handicap && !health_is_problem(state))
+		return c->handicap == HANDICAP_NO_FAILOVER && mood == MOOD_IS ? "no failover" :
+		                                                                health_word(state);
+	if (state == HEALTH_SOME_REQUESTS_FAIL)
+		return "SOME FAIL";
+	if (mood == MOOD_IS)
+		return word;
+	if (is_partly_down(c))
+		return "part down";
+	return state == HEALTH_SPLIT_BRAIN ? "split" : state == HEALTH_OVERLOADED ? "overload" : word;
+}
+
 struct cell_text state_cell(struct arena *arena, const struct model *m,
                             const struct service_health *c, bool is_in_doubt, enum mood mood)
 {
@@ -37,11 +55,13 @@ struct cell_text state_cell(struct arena *arena, const struct model *m,
 	const bool has_details = health_is_problem(state) && !is_partly_down(c) &&
 	                         (state != HEALTH_WAITS || c->waits_for != NO_SERVICE);
 	const char *detailed = has_details ? TEXT(arena, sb_add_health, m, state, &details) : word;
+	const char *brief = brief_state_word(c, word, mood);
 
 	if (mood == MOOD_IS)
-		return (struct cell_text){word, detailed};
+		return (struct cell_text){word, detailed, brief};
 	return (struct cell_text){TEXT(arena, sb_add_as_forecast, word),
-	                          TEXT(arena, sb_add_as_forecast, detailed)};
+	                          TEXT(arena, sb_add_as_forecast, detailed),
+	                          TEXT(arena, sb_add_as_forecast, brief)};
 }
 
 /* ---- Data ---- */
@@ -52,7 +72,7 @@ static const char *name_second_loss(struct missing_data missing, enum health sec
 	if (second == HEALTH_CONFLICTS)
 		return health_word(second);
 	return missing_data_amount(missing, PENDING_LOSS_FLAGS).kind == AMOUNT_ALL ? "may lose all" :
-	                                                                             "may lose more";
+	                                                                             "may lose";
 }
 
 struct cell_text data_cell(struct arena *arena, const struct service_health *c, enum mood mood)
@@ -62,12 +82,17 @@ struct cell_text data_cell(struct arena *arena, const struct service_health *c, 
 	const struct data_amount amount = missing_data_amount(missing, LOSS_FLAGS);
 	const char *verb = loss_verb(missing_data_is_permanent(missing), mood);
 	const char *detailed = TEXT(arena, sb_add_narrow_missing_data, missing, mood);
-	struct cell_text text = {detailed, detailed};
+	struct cell_text text = cell_text_of(detailed);
 
-	if (words.len > 1)
+	if (words.len > 1) {
 		text.word = arena_printf(arena, "%s, %s", verb, name_second_loss(missing, words.at[1]));
-	else if (amount.kind == AMOUNT_LIMITED && !amount.limit) /* "in-flight" is a detail */
-		text.word = arena_printf(arena, "%s writes", verb);
+		text.brief = text.word;
+	} else if (amount.kind == AMOUNT_LIMITED) {
+		text.brief = arena_printf(arena, "%s writes", verb);
+		text.word = amount.limit ? detailed : text.brief; /* "in-flight" is a detail */
+	} else if (amount.shards) {
+		text.brief = arena_printf(arena, "%s part", verb);
+	}
 	return text;
 }
 

@@ -1,4 +1,4 @@
-/* quorum_words - the texts of the columns Quorum and Data. */
+/* quorum_words - the texts of the columns Quorum, Writes and Data. */
 #include "output/words/quorum_words.h"
 
 #include <string.h>
@@ -116,6 +116,56 @@ void sb_add_quorum(struct strbuf *sb, const struct model *m, const struct shard_
 		add_quorum_of_side(sb, m, now, sides[0]);
 	} else {
 		add_quorum_count(sb, m, now, form, is_partitioned ? "reachable" : "up");
+	}
+}
+
+void sb_add_quorum_note(struct strbuf *sb, const struct model *m, const struct shard_snapshot *now)
+{
+	const struct quorum_count *q = &now->quorum;
+
+	if (now->outcome.split)
+		add_split_quorum(sb, now, (const uint16_t[2]){0});
+	else if (now->local_need && now->failed_quorum != NO_DOMAIN)
+		sb_add_phrase(sb, m, "%u up in {place %u}", now->figures.up, now->failed_quorum);
+	else if (spares_only_new_replicas(now))
+		sb_addf(sb, "%u copying", now->outcome.empty);
+	else if (q->unit == UNIT_PRIMARY || q->unit == UNIT_LEADER || q->unit == UNIT_IN_EACH ||
+	         q->for_reads)
+		add_quorum_count(sb, m, now, WORDING_SHORT, "up");
+	else if (now->omits_witnesses)
+		add_available(sb, m, q, "with data");
+	else if (q->omits_nonvoters || (q->unit != UNIT_VOTES && q->unit != UNIT_INSTANCES))
+		add_available(sb, m, q, "up");
+}
+
+/* ---- Writes ---- */
+
+void sb_add_side_numbers(struct strbuf *sb, uint64_t sides)
+{
+	const char *comma = "";
+
+	for (unsigned i = 0; i < MAX_LISTED_SIDES; i++) {
+		if (!(sides >> i & 1))
+			continue;
+		sb_addf(sb, "%s%u", comma, i + 1);
+		comma = ",";
+	}
+}
+
+void sb_add_side_writes(struct strbuf *sb, struct side_writes writes, bool is_stateless)
+{
+	const uint64_t whole = writes.accepting & ~writes.refusing;
+	const uint64_t partly = writes.accepting & writes.refusing;
+
+	if (!writes.accepting) {
+		sb_add(sb, "none");
+	} else if (!writes.refusing && (is_stateless || writes.nsides == 2)) {
+		sb_add(sb, is_stateless ? "any" : "both");
+	} else {
+		sb_add(sb, !partly && !(whole & (whole - 1)) ? "side " : "");
+		sb_add_side_numbers(sb, whole);
+		sb_add(sb, !partly ? "" : whole ? ",part " : "part ");
+		sb_add_side_numbers(sb, partly);
 	}
 }
 

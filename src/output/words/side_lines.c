@@ -146,78 +146,13 @@ static void add_side(struct document *doc, const struct outcome_table *t, unsign
 		add_line_of_side(doc, name, "writes to %s are in doubt", &w.doubted);
 }
 
-/* ---- one line for each side ---- */
-
-struct noted_services {
-	const id_list *services;
-	const char *note;
-};
-
-/* Returns "db and api; ring (in part)". */
-static const char *name_groups(struct document *doc, const struct noted_services *groups, size_t n)
-{
-	CLEANUP(sb_release) struct strbuf text = {0};
-
-	ARRAY_EACH(group, groups, n)
-		if (group->services->len)
-			sb_addf(&text, "%s%s%s", text.len ? "; " : "",
-			        document_list(doc, group->services->at, group->services->len,
-			                      MAX_SERVICES_PER_SIDE, sb_add_name_of_service),
-			        group->note);
-	return document_text(doc, "%s", sb_text(&text));
-}
-
-/* Returns "; db is in doubt", or "". */
-static const char *name_doubted(struct document *doc, const id_list *doubted)
-{
-	if (!doubted->len)
-		return "";
-	return document_text(doc, "; %s %s in doubt",
-	                     name_groups(doc, &(struct noted_services){doubted, ""}, 1),
-	                     doubted->len == 1 ? "is" : "are");
-}
-
-/* Returns the shorter of "all services accept writes, except db" and "only db accepts writes". */
-static const char *name_writers(struct document *doc, const struct side_writers *w)
-{
-	const struct noted_services exceptions[] = {{&w->none, ""},
-	                                            {&w->locally, " (only with a local quorum)"},
-	                                            {&w->partly, " (only in part)"}};
-	const struct noted_services writers[] = {
-		{&w->whole, ""}, {&w->locally, " (with a local quorum)"}, {&w->partly, " (in part)"}};
-	const size_t nwriters = w->whole.len + w->locally.len + w->partly.len;
-	const char *doubts = name_doubted(doc, &w->doubted);
-
-	if (w->whole.len == w->n)
-		return "all services accept writes";
-	if (!nwriters && !w->doubted.len)
-		return "no service accepts writes";
-	if (!nwriters)
-		return document_text(doc, "no service surely accepts writes%s", doubts);
-	if (w->whole.len + w->doubted.len == w->n)
-		return document_text(doc, "all services accept writes, except maybe %s (in doubt)",
-		                     name_groups(doc, &(struct noted_services){&w->doubted, ""}, 1));
-	if (w->whole.len > w->none.len)
-		return document_text(doc, "all services accept writes, except %s%s",
-		                     name_groups(doc, exceptions, COUNT_OF(exceptions)), doubts);
-	return document_text(doc, "only %s %s writes%s", name_groups(doc, writers, COUNT_OF(writers)),
-	                     nwriters == 1 ? "accepts" : "accept", doubts);
-}
-
-void document_add_writers_of_sides(struct document *doc, const struct outcome_table *t,
-                                   const unknown_bits *doubts, bool only_counts)
+void document_add_names_of_sides(struct document *doc, const struct outcome_table *t)
 {
 	const unsigned nsides = t->sides ? count_sides(t) : 0;
 
-	for (unsigned side = 1; side <= nsides && nsides <= MAX_SIDES_SHOWN; side++) {
-		CLEANUP(side_writers_release) struct side_writers w = find_writers(t, side, doubts);
-
-		if (only_counts)
-			document_line(doc, LABEL_SIDES, "[%u] %zu of %u accept writes in %s", side, w.whole.len,
-			              w.n, name_places(doc, t, side));
-		else
-			document_line(doc, LABEL_SIDES, "[%u] %s: %s", side, name_places(doc, t, side),
-			              name_writers(doc, &w));
+	for (unsigned side = 1; side <= nsides && nsides <= MAX_LISTED_SIDES; side++) {
+		document_line(doc, LABEL_SIDES, "%s", name_places(doc, t, side));
+		document_subject(doc, "%u", side);
 	}
 }
 

@@ -17,14 +17,11 @@ struct worst_output {
 	struct json json;
 };
 
-/* The search counts broken shards, and the text has a finer order, so it asks for more sets. */
-#define MAX_RANKED ((size_t)1000)
-
 static void print_level(const struct worst_question *q, struct worst_output *o, uint8_t level)
 {
 	CLEANUP(worst_release) struct worst w;
 
-	const size_t top = q->format == FORMAT_TEXT ? MAX((size_t)q->top, MAX_RANKED) : (size_t)q->top;
+	const size_t top = MAX((size_t)q->top, q->format == FORMAT_TEXT ? WORST_MAX_RANKED : 0);
 
 	o->levels.has[level_index(level)] = true;
 	analysis_worst(q->analysis, level, (uint32_t)q->size, top, &w);

@@ -154,11 +154,6 @@ static inline bool ui_explains_domains(const struct ui *ui)
 	return ui->open == VIEW_NONE && ui->topic == ABOUT_PROBLEMS && ui->subject == VIEW_DOMAINS;
 }
 
-static inline bool ui_explains_grid(const struct ui *ui)
-{
-	return ui_explains_domains(ui) && ui->domains == VIEW_REPLICAS;
-}
-
 /*
  * Returns whether work that can't be divided has to wait until the picture for the last key is on
  * the screen. `cost` is the number of shards that it visits.

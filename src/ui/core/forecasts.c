@@ -13,11 +13,22 @@ bool is_too_large_for_frame(const struct ui *ui)
 	return ui->m->nshards > SHARDS_IN_FRAME || ui->m->nservices > SERVICES_IN_FRAME;
 }
 
+void row_quorum_merge(struct row_quorum *sum, const struct row_quorum *part)
+{
+	const struct shard_snapshot *a = &part->tightest, *b = &sum->tightest;
+
+	side_writes_merge(&sum->writes, part->writes);
+	if (sum->is_known && order_by(quorum_figures_compare(a->figures, b->figures),
+	                              ORDER(health_of_snapshot(b), health_of_snapshot(a))) >= 0)
+		return;
+	*sum = (struct row_quorum){part->is_known, part->shard, *a, sum->writes};
+}
+
 /* ---- following the state ---- */
 
 static void release_forecast(struct cached_forecast *f)
 {
-	free_all(f->changes, f->worst);
+	free_all(f->changes, f->quorums, f->sides);
 	damage_release(&f->damage);
 	document_release(&f->answer);
 	ARRAY_EACH(causes, f->causes, CAUSE_FORMS)
@@ -74,10 +85,6 @@ static void list_actions(const struct ui *ui, const struct forecast_request *req
 	case IF_PLACE_IS_DRAINED:
 		vec_push(ret, action_on(VERB_DRAIN, request->place, NO_PLACE));
 		break;
-	case IF_MARKED_FAIL:
-		VEC_EACH(p, &ui->marked)
-			vec_push(ret, action_on(VERB_KILL, *p, NO_PLACE));
-		break;
 	case IF_MARKED_ARE_DRAINED:
 		VEC_EACH(p, &ui->marked)
 			vec_push(ret, action_on(VERB_DRAIN, *p, NO_PLACE));
@@ -114,15 +121,9 @@ static void merge_rows(const struct forecast *f, const struct replica_table *row
 {
 	for (uint32_t shard = 0; shard < rows->model->nshards; shard++) {
 		const struct service_change *change = service_change_of_shard(f, shard);
-		const uint32_t row = rows->row_of[shard];
 
-		if (!change)
-			continue;
-		const struct worst_change own = {shard, change->then.worst, change->then.requests};
-
-		service_change_merge(&ret->changes[row], change);
-		if (worst_change_compare(&own, &ret->worst[row]) > 0)
-			ret->worst[row] = own;
+		if (change)
+			service_change_merge(&ret->changes[rows->row_of[shard]], change);
 	}
 }
 
@@ -146,7 +147,6 @@ static struct cached_forecast answer_request(const struct ui *ui, struct forecas
 	};
 
 	result.changes = xcalloc(result.nchanges + 1, sizeof(*result.changes));
-	result.worst = xcalloc(result.nchanges + 1, sizeof(*result.worst));
 	if (request->rows)
 		merge_rows(f, request->rows, &result);
 	else
@@ -174,7 +174,8 @@ static int write_forecasts(void *context, FILE *out)
 
 		sb_addn(&bytes, (const char *)&result, sizeof(result));
 		sb_addn(&bytes, (const char *)result.changes, result.nchanges * sizeof(*result.changes));
-		sb_addn(&bytes, (const char *)result.worst, result.nchanges * sizeof(*result.worst));
+		pack_array(&bytes, result.quorums, result.nchanges * sizeof(*result.quorums));
+		pack_array(&bytes, result.sides, ui->m->ndomains * sizeof(*result.sides));
 		pack_damage(&bytes, &result.damage);
 		pack_causes(&bytes, result.causes);
 		pack_document(&bytes, &result.answer);
@@ -192,8 +193,8 @@ static struct cached_forecast unpack_forecast(const struct ui *ui, const char *b
 	take_bytes(&bytes, &result, sizeof(result));
 	result.changes = xcalloc(result.nchanges + 1, sizeof(*result.changes));
 	take_bytes(&bytes, result.changes, result.nchanges * sizeof(*result.changes));
-	result.worst = xcalloc(result.nchanges + 1, sizeof(*result.worst));
-	take_bytes(&bytes, result.worst, result.nchanges * sizeof(*result.worst));
+	result.quorums = take_array(&bytes, result.nchanges * sizeof(*result.quorums));
+	result.sides = take_array(&bytes, ui->m->ndomains * sizeof(*result.sides));
 	result.damage = take_damage(&bytes, ui->m);
 	bytes = unpack_causes(bytes, ui->m, result.causes);
 	result.answer = (struct document){.model = ui->m};

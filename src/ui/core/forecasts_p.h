@@ -39,7 +39,6 @@ enum forecast_subject {
 	IF_PLACE_FAILS,
 	IF_PLACE_IS_DRAINED,
 	IF_STEP_IS_TAKEN, /* the selected step, ui->step */
-	IF_MARKED_FAIL,
 	IF_MARKED_ARE_DRAINED,
 };
 
@@ -54,17 +53,15 @@ struct forecast_request {
 };
 typedef VEC(struct forecast_request) forecast_requests;
 
-/* The shard of a row that steps would leave worst off. */
-struct worst_change {
+/* The quorum of some shards, which is that of the one with the least to spare. */
+struct row_quorum {
+	bool is_known;
 	uint32_t shard;
-	enum health health, requests;
+	struct shard_snapshot tightest;
+	struct side_writes writes; /* of all of them */
 };
-
-/* Orders the worse one last. */
-static inline int worst_change_compare(const struct worst_change *a, const struct worst_change *b)
-{
-	return order_by(ORDER(a->health, b->health), ORDER(a->requests, b->requests));
-}
+/* Adds `part` to `sum`, which starts as all zeros. Among equal quorums, the worse health counts. */
+void row_quorum_merge(struct row_quorum *sum, const struct row_quorum *part);
 
 struct cached_forecast {
 	uint64_t key;                /* identifies the request */
@@ -72,9 +69,10 @@ struct cached_forecast {
 	struct impacted_services impacted;
 	struct damage_counts counts;
 	size_t nchanges;
-	struct service_change *changes;  /* for each requested row, or else for each service */
-	struct worst_change *worst;      /* for each requested row */
+	struct service_change *changes; /* for each requested row, or else for each service */
 	/* the explanation */
+	struct row_quorum *quorums; /* for each requested row, or NULL */
+	uint16_t *sides;            /* see engine/network/partition_sides.h */
 	struct document answer;
 	struct document causes[CAUSE_FORMS];
 	struct damage damage;

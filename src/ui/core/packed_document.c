@@ -3,7 +3,25 @@
 
 #include <string.h>
 
+#include "base/mem.h"
 #include "base/packer.h"
+
+void pack_array(struct strbuf *sb, const void *array, size_t size)
+{
+	sb_addc(sb, array ? 'y' : 'n');
+	if (array)
+		sb_addn(sb, array, size);
+}
+
+void *take_array(const char **bytes, size_t size)
+{
+	if (*(*bytes)++ == 'n')
+		return NULL;
+	void *array = xmalloc(size + 1);
+
+	take_bytes(bytes, array, size);
+	return array;
+}
 
 static void pack_row(struct packer *p, struct document_row *row)
 {
@@ -23,7 +41,8 @@ static void pack_line(struct packer *p, struct document_line *line)
 
 static void pack_parts(struct packer *p, struct document *doc)
 {
-	PACK_FIELDS(p, FIELD(doc->headline), FIELD(doc->right_aligned), FIELD(doc->wrapping));
+	PACK_FIELDS(p, FIELD(doc->verdict), FIELD(doc->tone), FIELD(doc->headline),
+	            FIELD(doc->right_aligned), FIELD(doc->wrapping));
 	pack_row(p, &doc->headings);
 	PACK_EACH(p, row, doc->rows.at, doc->rows.len)
 		pack_row(p, row);
@@ -50,6 +69,8 @@ const char *unpack_document(const char *bytes, struct document *ret)
 
 	memcpy(&size, bytes, sizeof(size));
 	pack_parts(&(struct packer){.at = start, .end = start + size, .arena = &ret->arena}, &parts);
+	ret->verdict = parts.verdict;
+	ret->tone = parts.tone;
 	ret->headline = parts.headline;
 	ret->headings = parts.headings;
 	ret->right_aligned = parts.right_aligned;

@@ -5,6 +5,7 @@
 #ifndef UI_CORE_PENDING_MOVE_P_H
 #define UI_CORE_PENDING_MOVE_P_H
 
+#include "analysis/whatif/shard_snapshot.h"
 #include "ui/core/background_query_p.h"
 
 enum move_task { PENDING_NONE, PENDING_MOVE, PENDING_ADD, PENDING_REMOVE };
@@ -28,7 +29,7 @@ struct edit_preview {
 	enum edit_verdict verdict;
 	const char *reason;      /* from EDIT_MISSES on; otherwise "" */
 	duration latency;        /* write latency while everything is up, or DURATION_NONE */
-	const char *quorum, *up; /* after the edit and the steps: "2 up, needs 2", "2/3" */
+	struct quorum_figures quorum; /* after the edit and the steps */
 	struct compared_fact *facts; /* the first one is about the current state */
 	uint32_t nfacts;
 };

@@ -38,22 +38,3 @@ struct damage damage_with_doubts(const struct outcome_table *t, const unknown_bi
 			damage.services.at[service_owner(t->model, v)].is_in_doubt = true;
 	return damage;
 }
-
-/* ---- as bytes: whether there are any, and then those of each shard ---- */
-
-void pack_doubts(struct strbuf *sb, const struct model *m, const unknown_bits *doubts)
-{
-	sb_addc(sb, doubts ? 'y' : 'n');
-	if (doubts)
-		sb_addn(sb, (const char *)doubts, m->nshards * sizeof(*doubts));
-}
-
-unknown_bits *take_doubts(const char **bytes, const struct model *m)
-{
-	if (*(*bytes)++ == 'n')
-		return NULL;
-	unknown_bits *doubts = xcalloc(m->nshards + 1ul, sizeof(*doubts));
-
-	take_bytes(bytes, doubts, m->nshards * sizeof(*doubts));
-	return doubts;
-}

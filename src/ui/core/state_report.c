@@ -52,24 +52,22 @@ bool add_unknown_lines(struct document *doc, const struct outcome_table *t,
 	return doubts_decide(&unknown, t);
 }
 
-void find_harm_causes(const struct outcome_table *t, const shard_flags *added,
-                      const unknown_bits *doubts, struct document *ret)
+void find_harm_causes(const struct outcome_table *t, const shard_flags *added, struct document *ret)
 {
 	for (enum cause_form form = 0; form < CAUSE_FORMS; form++) {
 		ret[form] = (struct document){.model = t->model};
-		document_add_writers_of_sides(&ret[form], t, doubts, form == CAUSES_IN_GROUPS);
+		document_add_names_of_sides(&ret[form], t);
 		document_add_harm_causes(&ret[form], t, added, form);
-		document_line(&ret[form], LABEL_MAY_LOSE, "only if %s",
+		document_line(&ret[form], LABEL_TERMS, "'may lose' means lost if %s",
 		              document_loss_condition(&ret[form], t->state));
 	}
 }
 
-static void pack_causes_of_state(struct strbuf *sb, const struct outcome_table *t,
-                                 const unknown_bits *doubts)
+static void pack_causes_of_state(struct strbuf *sb, const struct outcome_table *t)
 {
 	struct document causes[CAUSE_FORMS];
 
-	find_harm_causes(t, NULL, doubts, causes);
+	find_harm_causes(t, NULL, causes);
 	pack_causes(sb, causes);
 	ARRAY_EACH(doc, causes, CAUSE_FORMS)
 		document_release(doc);
@@ -120,10 +118,10 @@ static void pack_report(struct strbuf *sb, const struct ui *ui)
 	document_add_sides(&doc, &t, doubts);
 	sb_addn(sb, (const char *)&verdict, sizeof(verdict));
 	sb_addn(sb, (const char *)t.flags, ui->m->nservices * sizeof(*t.flags));
-	pack_doubts(sb, ui->m, doubts);
+	pack_array(sb, doubts, ui->m->nshards * sizeof(*doubts));
 	pack_losses(sb, &losses);
 	pack_damage(sb, &damage);
-	pack_causes_of_state(sb, &t, doubts);
+	pack_causes_of_state(sb, &t);
 	pack_document(sb, &doc);
 	document_release(&doc);
 	document_add_data_conditions(&doc, ui->state);
@@ -137,7 +135,7 @@ static void unpack_report(struct ui *ui, const char *bytes)
 
 	take_bytes(&bytes, &verdict, sizeof(verdict));
 	take_bytes(&bytes, r->flags, ui->m->nservices * sizeof(*r->flags));
-	r->doubts = take_doubts(&bytes, ui->m);
+	r->doubts = take_array(&bytes, ui->m->nshards * sizeof(*r->doubts));
 	for (uint32_t v = 0; v < ui->m->nservices; v++)
 		r->uncertain[v] = has_shard_in_doubt(&ui->m->services[v], r->doubts);
 	r->losses = take_losses(&bytes, verdict.nlosses);

@@ -84,19 +84,19 @@ bool is_result_open(const struct model *m, bool is_uncertain, enum health worst)
 /* Returns the summary that the headline of a state is printed from. */
 struct damage damage_with_doubts(const struct outcome_table *t, const unknown_bits *doubts);
 bool has_shard_in_doubt(const struct service *sv, const unknown_bits *doubts);
-void pack_doubts(struct strbuf *sb, const struct model *m, const unknown_bits *doubts);
-/* Returns the doubts, for the caller to free, and advances past their bytes. */
-unknown_bits *take_doubts(const char **bytes, const struct model *m);
 
 /*
  * Fills ret[CAUSE_FORMS] with the lines for the Map's pane: the sides of a partition, the causes,
  * and the condition of "may lose". `added` is as in document_add_harm_causes().
  */
 void find_harm_causes(const struct outcome_table *t, const shard_flags *added,
-                      const unknown_bits *doubts, struct document *ret);
+                      struct document *ret);
 
 /* ---- packed_document.c: a document as bytes, to send it from a child process ---- */
 
+/* These are for an array that may be NULL. The caller frees the copy. */
+void pack_array(struct strbuf *sb, const void *array, size_t size);
+void *take_array(const char **bytes, size_t size);
 void pack_document(struct strbuf *sb, const struct document *doc);
 /* Replaces the headline and the headings of `ret`, and adds the rest. Returns the end of it. */
 const char *unpack_document(const char *bytes, struct document *ret);

@@ -49,7 +49,7 @@ static void pack_result(struct strbuf *sb, struct ui *ui, uint32_t step)
 		sb_add(sb, "as far as is known, ");
 	sb_add(sb, TEXT(&lines.arena, sb_add_damage, &damage, (struct headline_form){.is_past = true}));
 	sb_addn(sb, "", 1);
-	pack_doubts(sb, ui->m, basis.doubts.of_shard);
+	pack_array(sb, basis.doubts.of_shard, ui->m->nshards * sizeof(unknown_bits));
 	pack_document(sb, &lines);
 }
 
@@ -65,7 +65,7 @@ static void unpack_result(struct ui *ui, const char *bytes)
 	*result = (struct step_result){xstrdup(bytes), packed.worst, packed.is_open,
 	                               .nunknowns = packed.nunknowns};
 	bytes += strlen(bytes) + 1;
-	result->doubts = take_doubts(&bytes, ui->m);
+	result->doubts = take_array(&bytes, ui->m->nshards * sizeof(unknown_bits));
 	unpack_document(bytes, &result->unknowns);
 }
 

@@ -63,7 +63,7 @@ static void brief_services(struct briefing *b, const struct damage *d, enum dama
 	briefing_topic(b, damage_title(d, kind), TOPIC_HARM, style_of_kind(d, kind));
 	VEC_EACH(v, services) {
 		brief_listed_service(b, d, kind, *v);
-		if (told && v - services->at < MAX_ITEMS_WRITTEN)
+		if (told && kind <= DAMAGE_STOPPED && v - services->at < MAX_ITEMS_WRITTEN)
 			briefing_urge_item(b, urgency_of(&told[*v], kind));
 	}
 }
@@ -254,17 +254,9 @@ static void brief_kinds_and_risks(struct briefing *b, const struct ui *ui, enum 
 
 void brief_sides(struct briefing *b, const struct document *causes, const struct document *answer)
 {
-	const struct document_line *counted = causes[CAUSES_IN_GROUPS].lines.at;
-	const size_t before = b->topics.len;
-
-	VEC_EACH(line, &causes[CAUSES_WITH_NUMBERS].lines) {
-		if (line->label != LABEL_SIDES)
-			break;
-		briefing_topic(b, document_labels[LABEL_SIDES], TOPIC_WARNING, STYLE_PLAIN);
-		briefing_item(b, line->text);
-		b->topics.at[b->topics.len - 1].summary = counted++->text;
-	}
-	if (b->topics.len == before) /* a cut link leaves no clear sides */
+	briefing_topic(b, document_labels[LABEL_SIDES], TOPIC_EXTRA, STYLE_PLAIN);
+	brief_more_lines(b, causes, LABEL_SIDES);
+	if (!b->topics.at[b->topics.len - 1].items.len) /* a cut link leaves no clear sides */
 		brief_lines(b, answer, LABEL_SIDES, TOPIC_REMINDER);
 }
 
@@ -344,38 +336,24 @@ void brief_untold_kinds(struct briefing *b, const struct damage *d,
 	}
 }
 
-/* Says when "may lose" becomes a loss, and unless a list has them, for which services. */
-static void brief_condition_of_loss(struct briefing *b, const struct damage *d,
-                                    const struct document *causes, bool has_list)
+/* The table's last row counts the others, so a long list of them only gets spare rows. */
+static void brief_untold_kind(struct briefing *b, const struct damage *d, enum damage_kind kind,
+                              const struct told_of_service *told)
 {
-	enum { MOST_NAMED = 3 };
-	CLEANUP(vec_release) damaged_services all = damage_list(d, DAMAGE_MAY_LOSE);
-
-	VEC_EACH(line, &causes->lines) {
-		if (line->label != LABEL_MAY_LOSE || !all.len)
-			continue;
-		const char *names = TEXT(&b->arena, sb_add_list_of, d->model, all.at, all.len, MOST_NAMED,
-		                         sb_add_name_of_service);
-
-		briefing_topic(b, damage_title(d, DAMAGE_MAY_LOSE), TOPIC_REMINDER, STYLE_PLAIN);
-		briefing_item(b, has_list ? line->text :
-		                            arena_printf(&b->arena, "data of %s, %s", names, line->text));
-		b->topics.at[b->topics.len - 1].summary = line->text;
-	}
+	brief_list(b, d, kind, told);
+	if (kind > DAMAGE_MAY_LOSE)
+		b->topics.at[b->topics.len - 1].kind = TOPIC_INVENTORY;
 }
 
 void brief_causes(struct briefing *b, const struct damage *d, const struct document *causes,
                   const struct document *answer, const struct told_of_service *told, int width)
 {
-	/* alone, a list of doubts would be read as that of the stops */
-	const bool lists_doubts = !tells_all_of_kind(d, DAMAGE_IN_DOUBT, told);
-
 	for (enum damage_kind kind = 0; kind < DAMAGE_KINDS; kind++)
-		if ((kind == DAMAGE_STOPPED && lists_doubts) || !tells_all_of_kind(d, kind, told))
-			brief_list(b, d, kind, told);
-	brief_condition_of_loss(b, d, causes, !tells_all_of_kind(d, DAMAGE_MAY_LOSE, told));
+		if (!tells_all_of_kind(d, kind, told))
+			brief_untold_kind(b, d, kind, told);
+	if (damage_count(d).of[DAMAGE_MAY_LOSE])
+		brief_lines(b, causes, LABEL_TERMS, TOPIC_EXTRA);
 	briefing_topic(b, document_labels[LABEL_WHY], TOPIC_SENTENCES, STYLE_PLAIN);
-	b->topics.at[b->topics.len - 1].is_never_cut = true;
 	brief_shared_lines(b, causes, LABEL_WHY, width - USUAL_LABEL_W);
 	brief_more_lines(b, answer, LABEL_WHY);
 }
@@ -383,8 +361,7 @@ void brief_causes(struct briefing *b, const struct damage *d, const struct docum
 void sort_topics_of_map(struct briefing *b)
 {
 	const struct damage forecast = {.is_forecast = true};
-	const char *const labels[] = {document_labels[LABEL_SIDES],
-	                              document_labels[LABEL_RISK],
+	const char *const labels[] = {document_labels[LABEL_RISK],
 	                              "services",
 	                              document_labels[LABEL_LOST],
 	                              damage_title(&forecast, DAMAGE_LOST),
@@ -392,17 +369,16 @@ void sort_topics_of_map(struct briefing *b)
 	                              document_labels[LABEL_SPLIT_BRAIN],
 	                              document_labels[LABEL_STOPPED],
 	                              damage_title(&forecast, DAMAGE_STOPPED),
-	                              document_labels[LABEL_CUT_OFF],
-	                              document_labels[LABEL_IMPAIRED],
-	                              document_labels[LABEL_UNCERTAIN],
-	                              "waits",
 	                              document_labels[LABEL_WHY],
 	                              document_labels[LABEL_STATUS],
-	                              document_labels[LABEL_UNKNOWN],
 	                              document_labels[LABEL_WAY_OUT],
+	                              document_labels[LABEL_UNKNOWN],
+	                              document_labels[LABEL_UNCERTAIN],
+	                              document_labels[LABEL_SIDES],
 	                              "",
 	                              "weak spot",
 	                              document_labels[LABEL_PAUSES],
+	                              document_labels[LABEL_TERMS],
 	                              "detail",
 	                              "also"};
 
@@ -450,17 +426,8 @@ static void add_unnamed_doubts(struct briefing *b, const struct damage *d)
 
 void brief_unknowns(struct briefing *b, const struct document *answer, const struct damage *d)
 {
-	uint32_t n = 0;
-
-	VEC_EACH(line, &answer->lines)
-		n += line->label == LABEL_UNKNOWN;
-	const char *summary = arena_printf(&b->arena, "%u missing fact%s could make this worse", n,
-	                                   n == 1 ? "" : "s");
-
-	briefing_topic(b, document_labels[LABEL_UNKNOWN], TOPIC_REMINDER, STYLE_PLAIN);
-	b->topics.at[b->topics.len - 1].summary = summary;
-	brief_more_lines(b, answer, LABEL_UNKNOWN);
-	if (n && !has_listed_doubts(b))
+	brief_lines(b, answer, LABEL_UNKNOWN, TOPIC_REMINDER);
+	if (b->topics.at[b->topics.len - 1].items.len && !has_listed_doubts(b))
 		add_unnamed_doubts(b, d);
 }
 

@@ -34,9 +34,9 @@ void brief_conditions(struct briefing *b, const struct ui *ui);
 void brief_ways_out(struct briefing *b, const struct ui *ui, const struct document *doc,
                     enum health worst);
 
-/* Adds one vital line about what an answer doesn't know. Several facts are only counted. */
+/* Adds the facts that an answer doesn't know, and the services that these leave in doubt. */
 void brief_unknowns(struct briefing *b, const struct document *answer, const struct damage *d);
-/* Adds each side of a partition from causes[CAUSE_FORMS], or else what `answer` says of a cut. */
+/* Names each side of a partition from `causes`, or adds else what `answer` says of a cut. */
 void brief_sides(struct briefing *b, const struct document *causes, const struct document *answer);
 /* Adds the kinds that aren't all told, without what `forecast` lists, unless that is NULL. */
 void brief_untold_kinds(struct briefing *b, const struct damage *d,

@@ -63,6 +63,7 @@ struct column_cuts {
 /* The signs that are on the screen. */
 struct legend {
 	bool states[REPLICA_STATES], strains[STRAINS], roles[ROLES];
+	bool has_partial_writes; /* under Writes */
 	bool has_partial, has_close, has_weak_rows, has_unknowns, has_spans, has_writes;
 	uint32_t shards, replicas, machines; /* the first number of each kind, as an example; or 0 */
 	bool names_shards;                   /* labels have their number without a noun */

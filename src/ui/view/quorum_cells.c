@@ -1,46 +1,112 @@
-/* quorum_cells - the quorum of `whatif` in a cell, which may leave its count to the marks */
+/* quorum_cells - the cells Writes, Up and Need, now and in a forecast */
 #include "ui/view/verdicts_p.h"
 
+#include <string.h>
+
 #include "analysis/reasons/reasons.h"
-#include "base/text.h"
 #include "output/words/quorum_words.h"
-#include "ui/view/marks_p.h"
 
-bool counts_single_replicas(const struct shard_snapshot *now)
+struct row_quorum quorum_of_row(const struct replica_table *t, const struct replica_row *row)
 {
-	const enum quorum_unit unit = now->quorum.unit;
-
-	return !now->outcome.split && !now->quorum.for_reads &&
-	       (unit == UNIT_VOTES || unit == UNIT_IN_SYNC || unit == UNIT_FRAGMENTS ||
-	        unit == UNIT_INSTANCES);
+	return (struct row_quorum){true, row->first, *replica_row_snapshot(t, row), row->writes};
 }
 
-enum shown_count count_in_marks(const struct ui *ui, uint32_t shard,
-                                const struct shard_snapshot *now)
+const char *quorum_in_words(struct arena *arena, const struct ui *ui,
+                            const struct shard_snapshot *now)
 {
-	uint32_t living = 0;
-
-	if (!counts_single_replicas(now) || shard_has_chosen_machines(ui->m, shard))
-		return COUNT_IS_HIDDEN;
-	ARRAY_EACH(state, grid_replica_states(ui, shard), shard_size(ui->m, shard))
-		living += *state != REPLICA_FAILED && *state != REPLICA_SHUT_DOWN;
-	return living == now->quorum.up ? COUNT_IS_SHOWN : COUNT_IS_HIDDEN;
-}
-
-const char *quorum_cell(struct arena *arena, const struct ui *ui, const struct shard_snapshot *now,
-                        enum shown_count count, int cells)
-{
-	static const uint16_t unnumbered_sides[2];
-	const char *text = TEXT(arena, sb_add_quorum, ui->m, now, unnumbered_sides, WORDING_SHORT);
-
-	if (text_cells(text) > cells && count == COUNT_IS_SHOWN)
-		text = arena_printf(arena, "needs %u", now->quorum.needed);
-	if (text_cells(text) > cells)
-		text = SEE_DETAILS;
-	return text_cells(text) > cells ? "" : text;
+	if (now->local_need && now->failed_quorum != NO_DOMAIN)
+		return arena_printf(arena, "%s, needs %u", TEXT(arena, sb_add_quorum_note, ui->m, now),
+		                    now->figures.need);
+	return TEXT(arena, sb_add_quorum, ui->m, now, (const uint16_t[2]){0}, WORDING_SHORT);
 }
 
 enum text_style style_of_quorum(const struct shard_snapshot *now)
 {
-	return now->outcome.split || now->quorum.margin == QUORUM_LOST ? STYLE_STOPS : STYLE_PLAIN;
+	const bool is_lost = now->quorum.margin == QUORUM_LOST || now->figures.up < now->figures.need;
+
+	return now->outcome.split || is_lost ? STYLE_STOPS : STYLE_PLAIN;
+}
+
+/* ---- Writes ---- */
+
+/* As in `whatif`, a doubt is about the sides that would accept all writes. */
+static const char *name_writing_sides(struct arena *arena, const struct ui *ui,
+                                      const struct row_quorum *q, bool is_in_doubt)
+{
+	if (!q->writes.nsides)
+		return "-";
+	if (q->writes.accepting & ~q->writes.refusing && (is_in_doubt || awaits_doubts(ui)))
+		return is_in_doubt ? "?" : glyph(ui->ascii, GLYPH_PENDING);
+	return TEXT(arena, sb_add_side_writes, q->writes, q->tightest.is_stateless);
+}
+
+/* ---- Up and Need ---- */
+
+/* Says what the numbers count, unless that is replicas. Marks can stand for machines instead. */
+static void add_quorum_note(struct verdict *v, struct arena *arena, const struct ui *ui,
+                            const struct row_quorum *q)
+{
+	const char *note = TEXT(arena, sb_add_quorum_note, ui->m, &q->tightest);
+	const uint32_t up = q->tightest.figures.up;
+
+	if (!*note && shard_has_chosen_machines(ui->m, q->shard))
+		note = arena_printf(arena, "%u %s", up, up == 1 ? "copy" : "copies");
+	v->quorum_note = *note ? note : NULL;
+	verdict_add_detail(v, v->quorum_note);
+}
+
+void verdict_set_figures(struct verdict *v, struct arena *arena, struct quorum_figures f)
+{
+	v->up = f.need ? arena_printf(arena, "%u/%u", f.up, f.of) : "-";
+	v->need = f.need ? arena_printf(arena, "%u", f.need) : "-";
+}
+
+void verdict_add_quorum(struct verdict *v, struct arena *arena, const struct ui *ui,
+                        const struct row_quorum *now, bool is_in_doubt)
+{
+	verdict_set_figures(v, arena, now->tightest.figures);
+	v->count_style = style_of_quorum(&now->tightest);
+	v->writes = name_writing_sides(arena, ui, now, is_in_doubt);
+	v->writes_style = now->writes.accepting && !now->tightest.outcome.split ? STYLE_PLAIN :
+	                                                                          STYLE_STOPS;
+	add_quorum_note(v, arena, ui, now);
+}
+
+/* Returns "3→1", or "→1" if there is no number now. */
+static const char *name_change(struct arena *arena, const struct ui *ui, bool has_number,
+                               uint32_t now, uint32_t then)
+{
+	return arena_printf(arena, "%s%s%u", has_number ? arena_printf(arena, "%u", now) : "",
+	                    glyph(ui->ascii, GLYPH_FORECAST), then);
+}
+
+static void set_future_figures(struct verdict *v, struct arena *arena, const struct ui *ui,
+                               struct quorum_figures now, struct quorum_figures then)
+{
+	verdict_set_figures(v, arena, then);
+	if (then.need && (!now.need || now.up != then.up))
+		v->up = name_change(arena, ui, now.need > 0, now.up, then.up);
+	if (then.need && now.need != then.need)
+		v->need = name_change(arena, ui, now.need > 0, now.need, then.need);
+}
+
+void verdict_add_future_quorum(struct verdict *v, struct arena *arena, const struct ui *ui,
+                               const struct row_quorum *now, const struct row_quorum *then,
+                               bool is_in_doubt)
+{
+	if (!then->is_known) {
+		verdict_set_figures(v, arena, now->tightest.figures);
+		v->writes = v->up = glyph(ui->ascii, GLYPH_PENDING);
+		v->writes_style = v->count_style = STYLE_FAINT;
+		return;
+	}
+	verdict_add_quorum(v, arena, ui, then, is_in_doubt);
+	set_future_figures(v, arena, ui, now->tightest.figures, then->tightest.figures);
+	if (v->count_style == STYLE_STOPS && style_of_quorum(&now->tightest) != STYLE_STOPS)
+		v->count_style = STYLE_AT_RISK; /* red is for what has happened */
+	const bool was_in_doubt = is_in_doubt_now(ui, model_service_of(ui->m, now->shard));
+
+	v->is_writes_forecast = strcmp(v->writes, name_writing_sides(arena, ui, now, was_in_doubt)) !=
+	                        0;
+	v->writes_style = v->is_writes_forecast ? STYLE_AT_RISK : v->writes_style;
 }

@@ -20,7 +20,8 @@ struct service_health health_of_one_shard(const struct shard_snapshot *now)
 
 struct verdict verdict_of_text(const char *text, enum text_style style)
 {
-	return (struct verdict){.state = {text, text}, .data = {"", ""}, .state_style = style};
+	return (struct verdict){
+		.state = cell_text_of(text), .data = cell_text_of(""), .state_style = style};
 }
 
 void verdict_add_detail(struct verdict *v, const char *detail)
@@ -40,6 +41,20 @@ static void add_doubt_and_extent(struct verdict *v, struct arena *arena,
 	verdict_add_detail(v, v->extent);
 }
 
+/* Returns "stale" or "for etcd": what a cell without room for the whole state leaves out. */
+static const char *name_state_detail(struct arena *arena, const struct ui *ui,
+                                     const struct service_health *c, const struct cell_text *state)
+{
+	const enum health health = health_of_state(c);
+
+	if (health == HEALTH_STALE_READS)
+		return "stale";
+	if (health == HEALTH_WAITS && c->waits_for != NO_SERVICE)
+		return arena_printf(arena, "for %s",
+		                    TEXT(arena, sb_add_needed_service, ui->m, c->waits_for));
+	return TEXT(arena, sb_add_as_forecast, state->detailed);
+}
+
 /* ---- the present ---- */
 
 struct verdict verdict_of_present(struct arena *arena, const struct ui *ui,
@@ -49,16 +64,16 @@ struct verdict verdict_of_present(struct arena *arena, const struct ui *ui,
 	const enum health state = health_of_state(now);
 	struct verdict v = {.state = state_cell(arena, ui->m, now, subject->is_in_doubt, MOOD_IS),
 	                    .data = data_cell(arena, now, MOOD_IS),
-	                    .waits = state == HEALTH_WAITS,
 	                    .state_style = health_styles[state],
 	                    .data_style = style_of_missing_data(now->missing)};
 
 	if (!health_is_problem(state) && (subject->is_in_doubt || now->handicap)) {
 		v.state_style = STYLE_AT_RISK;
 	} else if (!health_is_problem(state) && awaits_doubts(ui)) {
-		v.state.word = v.state.detailed = glyph(ui->ascii, GLYPH_PENDING);
+		v.state = cell_text_of(glyph(ui->ascii, GLYPH_PENDING));
 		v.state_style = STYLE_FAINT;
 	}
+	v.state_detail = name_state_detail(arena, ui, now, &v.state);
 	add_doubt_and_extent(&v, arena, now, subject->is_in_doubt, subject->unit);
 	return v;
 }
@@ -89,7 +104,7 @@ static void foretell_state(struct verdict *v, struct arena *arena, const struct 
 	                     STYLE_AT_RISK :
 	                     STYLE_FAINT;
 	v->is_state_forecast = true;
-	v->waits = then->requests == HEALTH_WAITS;
+	v->state_detail = name_state_detail(arena, ui, then, &v->state);
 }
 
 /* Returns "LOST 30 s → may lose all" for "LOST 30 s, may lose all". */
@@ -102,21 +117,40 @@ static const char *put_arrow_after_past(struct arena *arena, const struct ui *ui
 	                    losses + past + 1);
 }
 
+/*
+ * Returns the data after a step that loses some for good. If it also puts more at risk, that is
+ * only told if it is everything, and the certain loss only if some has happened already.
+ */
+static struct cell_text foretell_loss(struct verdict *v, struct arena *arena,
+                                      const struct service_health *now, struct service_health then)
+{
+	const bool risks_all = missing_data_amount(then.missing, PENDING_LOSS_FLAGS).kind == AMOUNT_ALL;
+
+	v->omits_loss = data_words_of(then.missing).len > 1;
+	if (v->omits_loss && risks_all && missing_data_is_permanent(now->missing))
+		return cell_text_of(data_cell(arena, &then, MOOD_IS).brief);
+	if (v->omits_loss)
+		then.missing.flags &= risks_all ? PENDING_LOSS_FLAGS : PERMANENT_LOSS_FLAGS;
+	return data_cell(arena, &then, MOOD_WOULD);
+}
+
 static void foretell_data(struct verdict *v, struct arena *arena, const struct ui *ui,
                           const struct service_health *now, const struct service_change *change)
 {
-	const enum mood mood = loses_more(now, change) ? MOOD_WOULD : MOOD_IS;
-	const struct cell_text then = data_cell(arena, &change->then, mood);
+	const struct cell_text then = loses_more(now, change) ?
+	                                  foretell_loss(v, arena, now, change->then) :
+	                                  data_cell(arena, &change->then, MOOD_IS);
 
 	if (!strcmp(then.detailed, v->data.detailed) && !(*then.word && change->added & DATA_FLAGS))
 		return;
-	v->data = *then.word ? then : (struct cell_text){"safe", "safe"};
+	v->data = *then.word ? then : cell_text_of("safe");
 	v->data_style = *then.word ? STYLE_LOSES : STYLE_FAINT;
 	v->is_data_forecast = true;
-	v->has_inner_arrow = mood == MOOD_IS && data_words_of(change->then.missing).len > 1;
+	v->has_inner_arrow = strchr(then.word, ',') != NULL;
 	if (v->has_inner_arrow)
 		v->data = (struct cell_text){put_arrow_after_past(arena, ui, then.word),
-		                             put_arrow_after_past(arena, ui, then.detailed)};
+		                             put_arrow_after_past(arena, ui, then.detailed),
+		                             put_arrow_after_past(arena, ui, then.brief)};
 }
 
 /* Returns whether a forecast has a new stop or loss, which the present doubt isn't about. */
@@ -144,11 +178,11 @@ struct verdict verdict_of_future(struct arena *arena, const struct ui *ui,
 
 struct verdict news_of_verdict(struct verdict v)
 {
-	if (!v.is_state_forecast && !v.is_data_forecast)
-		return verdict_of_text(v.pause ? v.pause : NO_CHANGE, STYLE_FAINT);
-	if (!v.is_state_forecast)
-		v.state = (struct cell_text){"", ""};
+	if (!v.is_state_forecast) {
+		v.state = cell_text_of(v.is_data_forecast ? "" : v.pause ? v.pause : NO_CHANGE);
+		v.state_style = STYLE_FAINT;
+	}
 	if (!v.is_data_forecast)
-		v.data = (struct cell_text){"", ""};
+		v.data = cell_text_of("");
 	return v;
 }

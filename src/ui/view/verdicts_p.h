@@ -1,8 +1,8 @@
 /*
- * verdicts - the cells Quorum, State, Data and Detail, for every view that has them.
+ * verdicts - the cells Writes, Up, Need, State, Data and Detail, for every view that has them.
  *
- * Their words come from output/words. Lack of room drops a detail or takes the room of the column
- * before, and never changes a word.
+ * Their words come from output/words. Each cell stays in its column, and lack of room only drops a
+ * detail or takes the short form of a word.
  */
 #ifndef UI_VIEW_VERDICTS_P_H
 #define UI_VIEW_VERDICTS_P_H
@@ -11,12 +11,10 @@
 #include "ui/core/core_p.h"
 
 enum {
-	LEAST_QUORUM_W = 11,  /* "see details" */
-	STATE_W = 11,         /* "PARTLY DOWN", "→ read-only" */
-	DATA_W = 15,          /* "may lose writes" */
-	USUAL_VERDICT_W = 21, /* "DOWN, may lose writes" */
-	WHOLE_VERDICT_W = 33, /* "→ partly down, would lose writes" */
-	MAX_DETAILS = 4,
+	STATE_W = 11,  /* "PARTLY DOWN" */
+	DATA_W = 15,   /* "may lose writes" */
+	DETAIL_W = 19, /* "1 of 6 shards stops" */
+	MAX_DETAILS = 6,
 };
 
 /* ---- verdicts.c: what a row says ---- */
@@ -27,10 +25,16 @@ struct verdict {
 	enum text_style state_style, data_style;
 	bool is_state_forecast, is_data_forecast;
 	bool has_inner_arrow;             /* Data begins with a loss that has happened */
-	bool waits;                       /* the detail of State is an awaited service */
+	bool omits_loss;                  /* Data has only one of the two losses of a forecast */
+	bool is_data_safe;                /* Data says so, and gives way to a long state */
+	const char *state_detail;         /* what the word of State leaves out: "stale"; or NULL */
 	const char *details[MAX_DETAILS]; /* the most important first */
 	size_t ndetails;
-	const char *extent, *pause; /* two of them, or NULL */
+	const char *extent, *pause, *quorum_note; /* three of them, or NULL */
+	/* from verdict_add_quorum(), and otherwise NULL */
+	const char *writes, *up, *need;
+	enum text_style writes_style, count_style;
+	bool is_writes_forecast;
 };
 
 /* The shards that a row is about. */
@@ -57,58 +61,81 @@ struct verdict news_of_verdict(struct verdict future);
 /* Does nothing for NULL. */
 void verdict_add_detail(struct verdict *v, const char *detail);
 
-/* ---- verdict_layout.c: where it goes ---- */
+/* ---- quorum_cells.c: Writes, Up and Need ---- */
 
-/* Columns of the screen. */
-struct verdict_room {
-	int first_x;          /* State begins as early as this, if it and Data need the room */
-	int x;                /* where it usually begins */
-	int data_x, detail_x; /* 0 if there is no such column */
-	int end;
-	int spare_x; /* it also begins as early as this for amounts and an awaited service; or 0 */
+/* Returns the quorum of a row of the grid's table. */
+struct row_quorum quorum_of_row(const struct replica_table *t, const struct replica_row *row);
+void verdict_set_figures(struct verdict *v, struct arena *arena, struct quorum_figures f);
+/* Adds the present, and what the details need to explain it. */
+void verdict_add_quorum(struct verdict *v, struct arena *arena, const struct ui *ui,
+                        const struct row_quorum *now, bool is_in_doubt);
+/* Adds "3→1" for each number that a step would change. `then` may be unknown yet. */
+void verdict_add_future_quorum(struct verdict *v, struct arena *arena, const struct ui *ui,
+                               const struct row_quorum *now, const struct row_quorum *then,
+                               bool is_in_doubt);
+/* Returns the quorum as `whatif` prints it, without the numbers of sides. */
+const char *quorum_in_words(struct arena *arena, const struct ui *ui,
+                            const struct shard_snapshot *now);
+enum text_style style_of_quorum(const struct shard_snapshot *now);
+
+/* ---- verdict_table.c: the columns, and what fits into them ---- */
+
+enum verdict_column {
+	VERDICT_WRITES,
+	VERDICT_UP,
+	VERDICT_NEED,
+	VERDICT_STATE,
+	VERDICT_DATA,
+	VERDICT_DETAIL,
+	VERDICT_COLUMNS
 };
 
-enum verdict_part { PART_OF_STATE, PART_OF_DATA, PART_OF_DETAILS, VERDICT_PARTS };
-
-struct placed_text {
-	int x;
-	const char *text;
-	enum text_style style;
+/* A column with the width 0 isn't shown. */
+struct verdict_widths {
+	int of[VERDICT_COLUMNS];
+	int gap;
 };
 
-struct placed_verdict {
-	struct placed_text parts[VERDICT_PARTS];
-	int x, end;
-	bool is_shared;                       /* commas separate its parts */
-	size_t ndetails;                      /* that it has room for */
+/* Returns the columns that are always there. The file decides their widths. */
+struct verdict_widths least_verdict_widths(const struct ui *ui, bool has_writes);
+/* Returns the cells of all columns, and of a gap before each. */
+int verdict_cells(const struct verdict_widths *w);
+/* These widen the columns by what they take from `*left`: for "→ partly down", and for all else. */
+void widen_state_column(struct verdict_widths *w, const struct ui *ui, int *left);
+void widen_verdict_words(struct verdict_widths *w, const struct ui *ui, int *left);
+/* Gives a column `wanted` cells, if `*left` has them all. */
+void widen_verdict_column(struct verdict_widths *w, enum verdict_column column, int wanted,
+                          int *left);
+
+/* `y` counts from the first row of a verdict. */
+struct verdict_columns {
+	struct rect at[VERDICT_COLUMNS];
+};
+
+/* The first gap begins at `x`. The last column gets all cells up to `end`. */
+struct verdict_columns place_verdict_columns(const struct verdict_widths *w, int x, int end);
+
+/* The texts that a verdict has room for. */
+struct fitted_verdict {
+	const char *texts[VERDICT_COLUMNS];
+	size_t ndetails;                      /* the first ones */
 	bool has_whole_state, has_whole_loss; /* with their details */
 };
 
-/* Only a room of less than WHOLE_VERDICT_W can be too small. Data then ends in an ellipsis. */
-struct placed_verdict place_verdict(struct arena *arena, const struct ui *ui,
-                                    const struct verdict *v, struct verdict_room room);
-/* Returns the cells of one that has State and Data of the present, and no details. */
-int least_verdict_width(const struct verdict *v);
-/* Draws nothing for one that is all zeros. */
-void put_placed_verdict(struct grid *g, int y, const struct placed_verdict *placed);
-/* Draws a verdict in one cell, and advances the pen. Returns whether it has all of its details. */
+struct fitted_verdict fit_verdict(struct arena *arena, const struct ui *ui, const struct verdict *v,
+                                  const struct verdict_columns *c);
+void put_verdict_row(const struct ui *ui, struct grid *g, int y, const struct verdict *v,
+                     const struct verdict_columns *c);
+/* Draws the headings of Writes, Up and Need, and unless `state` is NULL, the others. */
+void put_verdict_headings(struct grid *g, int y, const struct verdict_columns *c,
+                          const char *state);
+
+/* For lists without these columns: State, Data and the details in one cell, after commas. */
+struct fitted_verdict fit_verdict_in_cell(struct arena *arena, const struct ui *ui,
+                                          const struct verdict *v, int cells);
+/* Draws them, and advances the pen. Returns whether they have all of the details. */
 bool put_verdict(const struct ui *ui, struct pen *p, const struct verdict *v);
-
-/* ---- quorum_cells.c ---- */
-
-#define SEE_DETAILS "see details"
-
-/* What the marks beside a quorum show. */
-enum shown_count { COUNT_IS_HIDDEN, COUNT_IS_SHOWN };
-
-/* Returns whether a quorum is a number of replicas, wherever they are. */
-bool counts_single_replicas(const struct shard_snapshot *now);
-/* Returns COUNT_IS_SHOWN if the replicas that count are just the living ones among these marks. */
-enum shown_count count_in_marks(const struct ui *ui, uint32_t shard,
-                                const struct shard_snapshot *now);
-/* Returns the quorum of `whatif`, or without room for it "needs 2", SEE_DETAILS, or "". */
-const char *quorum_cell(struct arena *arena, const struct ui *ui, const struct shard_snapshot *now,
-                        enum shown_count count, int cells);
-enum text_style style_of_quorum(const struct shard_snapshot *now);
+/* Returns the cells that they take for the present, without details. */
+int least_verdict_width(const struct verdict *v);
 
 #endif

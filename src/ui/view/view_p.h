@@ -15,6 +15,7 @@
 #include "analysis/whatif/damage_tally.h"
 #include "analysis/lesson/beats.h"
 #include "analysis/whatif/failure_caveats.h"
+#include "analysis/worst/ranked_failures.h"
 #include "base/completions.h"
 #include "ui/core/core_p.h"
 #include "ui/view/damage_p.h"
@@ -37,11 +38,6 @@ void replicas_prepare_unseen(struct ui *ui);
 /* Writes the pane below the grid or the map, once the selected step is known. */
 void replicas_write_pane(struct ui *ui);
 void put_grid_pane(const struct ui *ui, struct grid *g, struct rect r);
-/*
- * Returns the grid's pane with all problems and weak spots, for the details. It belongs to the
- * grid, and is valid until the pane is written again.
- */
-const struct pane *write_whole_grid_pane(struct ui *ui, int width);
 /* Adds why each line with a `!` has it. */
 void write_weak_spots(struct pane *p, const struct ui *ui);
 /*
@@ -53,8 +49,16 @@ const struct cached_forecast *forecast_of_selection(const struct ui *ui);
 
 /* Adds "If zone-a fails". The name is shortened if the text doesn't fit into `cells` columns. */
 void add_forecast_title(struct strbuf *sb, const struct ui *ui, int cells);
+/* Draws the headings of columns that have a forecast, with that title. */
+void put_forecast_headings(const struct ui *ui, struct grid *g, int y,
+                           const struct verdict_columns *c);
 /* Returns the number of a domain's side of a partition, or 0 if it has none. */
 unsigned grid_side_of(const struct ui *ui, domain_id d);
+/*
+ * Returns [ndomains] the sides that the column Writes is about, or NULL if there is no such column.
+ * These are the sides after a previewed step, but only a typed one brings the column up.
+ */
+const uint16_t *shown_sides(const struct ui *ui);
 /* Returns whether the subject is what the steps have done, and not the selection. */
 bool is_about_present(const struct ui *ui);
 /* Returns whether a place can be selected without a zoom. */
@@ -113,22 +117,16 @@ struct tree_zoom {
 /* Widths in cells. A column with 0 isn't shown. */
 struct tree_columns {
 	int indent; /* for each level */
-	int names_w, level_w, harm_w;
+	int names_w, level_w;
+	int harm_w; /* for Stop and Lose, or for Side */
 };
 
-enum map_column {
-	MAP_COLUMN_NAME,
-	MAP_COLUMN_MARKS,
-	MAP_COLUMN_QUORUM,
-	MAP_COLUMN_STATE, /* these three have the present, and in a narrow table its forecast */
-	MAP_COLUMN_DATA,
-	MAP_COLUMN_DETAIL,
-	MAP_COLUMN_NEXT, /* the forecast beside the present */
-	MAP_COLUMNS
-};
 struct service_columns {
-	struct rect cells[MAP_COLUMNS]; /* `y` counts from a service's first row; `w` is 0 if unused */
+	struct rect name, marks;        /* `w` is 0 if the marks aren't shown */
+	struct verdict_columns now;     /* the present, and in a narrow table its forecast */
+	struct verdict_columns next;    /* the forecast beside the present, in a wide table */
 	enum strip_form marks_form;     /* the fullest one that every row has room for */
+	bool counts_shards;             /* "(6)" gives way to names that would look alike */
 	int pitch;                      /* rows for each service */
 };
 
@@ -141,15 +139,6 @@ struct replica_counts {
 	uint64_t version; /* of the grid's table */
 	uint32_t first_shard, end_shard, next_shard;
 	struct replica_tally *sums; /* [ndomains + 1] of all domains before each one; or NULL */
-};
-
-/* The shard whose marks and quorum a row shows (table_cells.c). */
-struct shown_shard {
-	uint32_t shard;
-	struct shard_snapshot now;
-	enum shown_count count;  /* it is only shown if any of the living replicas make a quorum */
-	bool does_choice_matter; /* some of them don't */
-	bool lacks_quorum;       /* its row has no room for it */
 };
 
 struct map {
@@ -177,8 +166,7 @@ struct map {
 	VEC(uint32_t) order;              /* the services of the table; it outlasts `services` */
 	bool is_order_provisional;        /* it was chosen before the doubts were known */
 	VEC(uint32_t) last_page;          /* the first services of the last order that wasn't */
-	VEC(struct shown_shard) shown;    /* for each service on the screen */
-	uint64_t shown_version;           /* of the grid's table then */
+	VEC(uint32_t) shown;              /* the shard whose marks each row on the screen has */
 	/* [nservices] what the rows on the screen say about the present, and about the forecast */
 	struct told_of_service *told_now, *told_then;
 	/* the service whose replicas stay marked wherever the cursor is, or NO_SERVICE */
@@ -216,10 +204,7 @@ void map_open(struct ui *ui, place_id selected);
 void map_show_next(struct ui *ui);
 void map_show_selected_shard(struct ui *ui);
 void map_show_service(struct ui *ui, uint32_t service);
-/* Adds the topic `quorum`, in full. */
-void brief_quorum(struct briefing *b, const struct ui *ui, uint32_t shard);
-/* Add what the rows on the screen have no room for: their quorums, or also waits and elections. */
-void brief_hidden_quorums(struct briefing *b, const struct ui *ui);
+/* Adds what the rows on the screen have no room for, such as what they wait for. */
 void brief_hidden_details(struct briefing *b, const struct ui *ui);
 
 /* ---- the grid as a picture (replicas/grid_picture.c) ---- */
@@ -519,12 +504,9 @@ bool level_has_places(const struct ui *ui, unsigned level);
 
 /* The record of a row. The row that counts the harmless failures has none. */
 struct ranked {
-	place_id places[2];     /* the second one is NO_PLACE for a single failure */
-	uint32_t only_together; /* number of services with a shard that breaks only if both fail */
-	uint32_t nshards;       /* number of such shards */
-	uint32_t last_shard;    /* last shard that was counted */
-	struct forecast_total total; /* in shards, which decide the rank */
+	struct ranked_failure failure;
 	struct damage_tally tally;   /* in services, as the tree counts them */
+	bool is_unranked;            /* it only has a row because it was selected */
 };
 
 /* Switches between single failures and pairs. */

@@ -3,9 +3,6 @@
 
 #include <string.h>
 
-#include "analysis/survive/survive.h"
-#include "analysis/whatif/lookahead.h"
-#include "analysis/worst/worst.h"
 #include "output/words/forecast_words.h"
 #include "output/words/loss_lines.h"
 #include "output/words/name_words.h"
@@ -13,7 +10,7 @@
 #include "output/words/state_words.h"
 #include "output/words/vocabulary.h"
 
-enum { PAIR = 2, MAX_PAIRS = 100, MAX_SINGLES = 200, MAX_NAMED = 8 };
+enum { PAIR = 2, MAX_PAIRS = 30, MAX_SINGLES = 50, MAX_NAMED = 8 };
 
 struct ranking {
 	struct list list;
@@ -30,161 +27,10 @@ typedef VEC(struct ranked) ranked_list;
 
 static bool is_chosen(const struct ui *ui, const struct ranked *one)
 {
-	return !memcmp(one->places, RANKING(ui)->chosen, sizeof(one->places));
+	return !memcmp(one->failure.places, RANKING(ui)->chosen, sizeof(one->failure.places));
 }
 
-/* ---- single failures, in the child process ---- */
-
-static struct failure_rank rank_of_row(const struct ranked *one)
-{
-	return (struct failure_rank){&one->total, one->places, PAIR};
-}
-
-/* Moves a failure up to its rank among those before it. */
-static void rank_failure(ranked_list *all, size_t at)
-{
-	struct ranked moved = all->at[at];
-
-	for (; at > 0 && worst_failure_first(rank_of_row(&moved), rank_of_row(&all->at[at - 1])) < 0;
-	     at--)
-		all->at[at] = all->at[at - 1];
-	all->at[at] = moved;
-}
-
-static bool is_candidate(const struct ui *ui, place_id p)
-{
-	const bool has_level = RANKING(ui)->level == LEVEL_ALL ?
-	                           !place_is_hidden(ui->m, p) :
-	                           RANKING(ui)->level == place_level(ui->m, p);
-
-	return has_level && domain_status_of(ui, p).mark != MARK_KILLED;
-}
-
-/* The failures that have no rows. */
-struct unranked {
-	uint32_t lesser, harmless;
-	bool lacks_caveats;
-};
-
-/* Returns [places], for the caller to free: the number of services with each kind of caveat. */
-static struct caveat_counts *count_caveats(const struct ui *ui, bool *ret_incomplete)
-{
-	struct caveat_counts *counts = xcalloc((size_t)ui->m->ndomains + ui->m->nshared,
-	                                       sizeof(*counts));
-	CLEANUP(vec_release) struct failure_caveats caveats;
-
-	failure_caveats_find(ui->state, NO_SERVICE, &caveats);
-	VEC_EACH(caveat, &caveats.all)
-		if (RANKING(ui)->effects != TARGET_DATA || caveat->kind == CAVEAT_DOUBT)
-			counts[caveat->place].of[caveat->kind]++;
-	*ret_incomplete = caveats.is_incomplete;
-	return counts;
-}
-
-static struct unranked rank_singles(const struct ui *ui, ranked_list *ret)
-{
-	struct unranked rest = {0};
-	CLEANUP(free_pointer) struct caveat_counts *caveats = count_caveats(ui, &rest.lacks_caveats);
-
-	for (place_id p = ROOT + 1; p < ui->m->ndomains + ui->m->nshared; p++) {
-		struct quick_forecast f = {.is_complete = false};
-
-		if (!is_candidate(ui, p))
-			continue;
-		while (!f.is_complete)
-			forecast_place(ui->state, p, MARK_KILLED, ui->m->nshards + 1, &f);
-		struct ranked new = {{p, NO_PLACE},
-		                     .total = forecast_effects_on(&f.total, RANKING(ui)->effects)};
-
-		forecast_total_add_caveats(&new.total, &caveats[p]);
-		if (!new.total.count[IMPACT_ANY]) {
-			rest.harmless++;
-			continue;
-		}
-		vec_push(ret, new);
-		rank_failure(ret, ret->len - 1);
-		rest.lesser += ret->len > MAX_SINGLES;
-		ret->len = MIN(ret->len, (size_t)MAX_SINGLES);
-	}
-	return rest;
-}
-
-/* ---- pairs that break shards which neither breaks alone: minimal cut sets of size two ---- */
-
-/* Adds the pairs of a shard. A shard counts once for each pair. */
-static void count_cut_sets(ranked_list *all, struct table *index, const struct cut_sets *cuts,
-                           const struct service *sv, uint32_t shard)
-{
-	for (size_t i = 0; i < cuts->nsets; i++) {
-		const place_id *d = cuts->sets[i].domains;
-
-		if (cuts->sets[i].size != PAIR)
-			continue;
-		uint32_t at = table_find_or_add(index, hash_pair(d[0], d[1]), (uint32_t)all->len);
-		if (at == all->len)
-			vec_push(all, (struct ranked){.places = {d[0], d[1]}, .last_shard = NO_SHARD});
-		struct ranked *pair = &all->at[at];
-
-		pair->only_together += pair->last_shard == NO_SHARD || pair->last_shard < sv->first_shard;
-		pair->nshards += pair->last_shard != shard;
-		pair->last_shard = shard;
-	}
-}
-
-static int compare_pairs(const void *x, const void *y)
-{
-	const struct ranked *a = x, *b = y;
-
-	return order_by(ORDER(b->nshards, a->nshards),
-	                order_by(ORDER(a->places[0], b->places[0]), ORDER(a->places[1], b->places[1])));
-}
-
-/* Returns whether the search was exhaustive. */
-static bool find_pairs(const struct ui *ui, ranked_list *ret)
-{
-	const struct ranking *r = RANKING(ui);
-	struct analysis *a = analysis_after(ui->state);
-	CLEANUP(vec_release) VEC(struct cut_finder *) finders = {0};
-	CLEANUP(table_release) struct table index = {0};
-	struct level_set levels = {.has = {false}};
-	bool is_exhaustive = true;
-
-	levels.has[r->level == LEVEL_SHARED ? 0 : r->level] = true;
-	for (enum target t = 0; t < TARGETS; t++)
-		if (r->effects == ALL_EFFECTS || r->effects == t)
-			vec_push(&finders, cut_finder_new(a, t, &levels, PAIR));
-	for (uint32_t shard = 0; shard < ui->m->nshards; shard++) {
-		const struct service *sv = &ui->m->services[model_service_of(ui->m, shard)];
-
-		if (service_is_part(sv))
-			continue;
-		VEC_EACH(finder, &finders) {
-			struct cut_sets cuts;
-
-			cut_finder_shard(*finder, shard, &cuts);
-			is_exhaustive &= cuts.broken_at_start || cuts.complete == PAIR;
-			count_cut_sets(ret, &index, &cuts, sv, shard);
-		}
-	}
-	VEC_EACH(finder, &finders)
-		cut_finder_free(*finder);
-	analysis_free(a);
-	return is_exhaustive;
-}
-
-static void rank_pairs(const struct ui *ui, ranked_list *pairs)
-{
-	vec_sort(pairs, compare_pairs);
-	pairs->len = MIN(pairs->len, (size_t)MAX_PAIRS);
-	for (size_t i = 0; i < pairs->len; i++) {
-		const struct forecast_total total = lookahead_total(ui->state, pairs->at[i].places, PAIR);
-
-		pairs->at[i].total = forecast_effects_on(&total, RANKING(ui)->effects);
-		rank_failure(pairs, i);
-	}
-}
-
-/* ---- the rows ---- */
+/* ---- the rows, in the child process ---- */
 
 enum { COL_FAILURE, COL_IMPACT, RANKING_COLUMNS };
 
@@ -209,11 +55,12 @@ static void begin_failure_row(struct document *doc, const place_id places[PAIR],
 /* What the user has just killed keeps a row, so that the same key heals it. */
 static void write_unranked_choice(FILE *out, const struct ui *ui)
 {
-	const struct ranked chosen = {.places = {RANKING(ui)->chosen[0], RANKING(ui)->chosen[1]}};
-	const struct domain_status status = domain_status_of(ui, chosen.places[0]);
+	const struct ranked chosen = {
+		.failure.places = {RANKING(ui)->chosen[0], RANKING(ui)->chosen[1]}, .is_unranked = true};
+	const struct domain_status status = domain_status_of(ui, chosen.failure.places[0]);
 	struct document doc = {.model = ui->m};
 
-	begin_failure_row(&doc, chosen.places, NO_PLACE);
+	begin_failure_row(&doc, chosen.failure.places, NO_PLACE);
 	if (status.origin != ORIGIN_NONE)
 		document_cell(&doc, TONE_BAD, "%s", domain_status_look(&status)->word);
 	else
@@ -236,14 +83,15 @@ static bool has_same_cause(const struct ui *ui, const struct ranked *whole,
                            const struct ranked *part)
 {
 	const impact_mask stops_and_losses = (1u << IMPACT_PAUSE) - 1;
-	const place_id outer = whole->places[0], inner = part->places[0];
+	const place_id outer = whole->failure.places[0], inner = part->failure.places[0];
 
 	if (RANKING(ui)->shows_pairs || outer >= inner || inner >= ui->m->ndomains ||
 	    is_chosen(ui, part))
 		return false;
-	return domain_contains(ui->m, outer, inner) && whole->total.rpo == part->total.rpo &&
-	       (part->total.count[IMPACT_STOP] || part->total.count[IMPACT_UNSAFE]) &&
-	       !forecast_compare(&whole->total, &part->total, stops_and_losses);
+	return domain_contains(ui->m, outer, inner) &&
+	       whole->failure.total.rpo == part->failure.total.rpo &&
+	       (part->failure.total.count[IMPACT_STOP] || part->failure.total.count[IMPACT_UNSAFE]) &&
+	       !forecast_compare(&whole->failure.total, &part->failure.total, stops_and_losses);
 }
 
 static bool repeats_cause(const struct ui *ui, const ranked_list *all, const struct ranked *one)
@@ -262,7 +110,7 @@ static void add_equal_parts(struct document *doc, const struct ui *ui, const ran
 
 	VEC_EACH(part, all)
 		if (has_same_cause(ui, whole, part))
-			vec_push(&parts, part->places[0]);
+			vec_push(&parts, part->failure.places[0]);
 	if (parts.len)
 		document_headline(doc, NULL, TONE_PLAIN, "Just as bad alone: %s.",
 		                  document_list(doc, parts.at, parts.len, MAX_NAMED, sb_add_place));
@@ -276,8 +124,9 @@ static place_id find_smallest_equal_part(const struct ui *ui, const ranked_list 
 
 	VEC_EACH(part, all)
 		if (has_same_cause(ui, whole, part) &&
-		    (found == NO_PLACE || place_level(ui->m, part->places[0]) > place_level(ui->m, found)))
-			found = part->places[0];
+		    (found == NO_PLACE ||
+		     place_level(ui->m, part->failure.places[0]) > place_level(ui->m, found)))
+			found = part->failure.places[0];
 	return found;
 }
 
@@ -291,13 +140,9 @@ static void write_failures(FILE *out, const struct ui *ui, const ranked_list *al
 	VEC_EACH(one, all) {
 		if (repeats_cause(ui, all, one))
 			continue;
-		one->tally = tally_failure(ui, &f, one->places);
-		begin_failure_row(&doc, one->places, find_smallest_equal_part(ui, all, one));
+		one->tally = tally_failure(ui, &f, one->failure.places);
+		begin_failure_row(&doc, one->failure.places, find_smallest_equal_part(ui, all, one));
 		add_equal_parts(&doc, ui, all, one);
-		if (one->only_together)
-			document_headline(&doc, NULL, TONE_PLAIN,
-			                  "{count %u} [service is|services are] hurt only if both fail.",
-			                  one->only_together);
 		overlay_write_row(out, &doc, one, sizeof(*one));
 		lacks_chosen &= !is_chosen(ui, one);
 	}
@@ -305,69 +150,65 @@ static void write_failures(FILE *out, const struct ui *ui, const ranked_list *al
 		write_unranked_choice(out, ui);
 }
 
-static void write_rest(FILE *out, uint32_t n, bool follows_rows, const char *what)
+static void write_rest(FILE *out, const struct ui *ui, uint64_t n, bool follows_rows,
+                       const char *what)
 {
+	const char *form = RANKING(ui)->shows_pairs ? "{count %ju} [pair|pairs]" :
+	                                              "{count %ju} [domain|domains]";
 	struct document doc = {.model = NULL};
 
 	if (!n)
 		return;
 	document_row(&doc);
-	document_cell(&doc, TONE_FAINT,
-	              follows_rows ? "{count %u} [other|others]" : "{count %u} [domain|domains]", n);
+	document_cell(&doc, TONE_FAINT, follows_rows ? "{count %ju} [other|others]" : form, n);
 	document_cell(&doc, TONE_FAINT, "%s", what);
 	overlay_write_row(out, &doc, NULL, 0);
 }
 
-static void write_singles(FILE *out, const struct ui *ui, struct document *summary)
+static struct ranking_question question_of_ranking(const struct ranking *r)
 {
-	CLEANUP(vec_release) ranked_list all = {0};
-	const struct unranked rest = rank_singles(ui, &all);
+	struct ranking_question q = {.size = r->shows_pairs ? PAIR : 1,
+	                             .effects = r->effects,
+	                             .most = r->shows_pairs ? MAX_PAIRS : MAX_SINGLES};
 
-	write_failures(out, ui, &all);
-	write_rest(out, rest.lesser, true, "damage, but no more than these");
-	write_rest(out, rest.harmless, all.len > 0,
-	           rest.lacks_caveats ? NO_OUTAGE "; doubts and load not checked" : NO_OUTAGE);
-	document_headline(summary, NULL, TONE_PLAIN, "Nothing is up that could fail.");
+	for (unsigned i = 0; i <= MAX_LEVELS; i++)
+		q.levels.has[i] = r->level == LEVEL_ALL || i == level_index((uint8_t)r->level);
+	return q;
 }
 
-static void write_pairs(FILE *out, const struct ui *ui, struct document *summary)
+static void write_ranked_rows(FILE *out, const struct ui *ui, const struct ranked_failures *found)
 {
-	const unsigned level = RANKING(ui)->level;
 	CLEANUP(vec_release) ranked_list all = {0};
 
-	if ((level == LEVEL_SHARED ? ui->m->nshared : ui->m->level_count[level]) < PAIR)
-		document_headline(summary, NULL, TONE_PLAIN, "There are no two domains of this level.");
-	else if (find_pairs(ui, &all))
-		document_headline(summary, NULL, TONE_PLAIN,
-		                  "No two of them break anything that neither breaks alone.");
-	else
-		document_line(summary, LABEL_NOT_CHECKED, "some pairs, because there are too many");
-	const size_t nfound = all.len;
-
-	rank_pairs(ui, &all);
+	VEC_EACH(failure, &found->all)
+		vec_push(&all, (struct ranked){.failure = *failure});
 	write_failures(out, ui, &all);
-	write_rest(out, (uint32_t)(nfound - all.len), true, "break fewer shards together");
-}
-
-static void add_other_roles(struct document *summary, const struct ui *ui)
-{
-	struct analysis *a = analysis_after(ui->state);
-
-	document_add_worse_roles(summary, a, RANKING(ui)->shows_pairs ? PAIR : 1);
-	analysis_free(a);
+	write_rest(out, ui, found->nlesser, true, "damage, but no more than these");
+	write_rest(out, ui, found->is_incomplete ? 0 : found->nharmless, all.len > 0,
+	           found->lacks_caveats ? NO_OUTAGE "; doubts and load not checked" : NO_OUTAGE);
 }
 
 static int write_ranking(void *context, FILE *out)
 {
 	const struct ui *ui = context;
+	const struct ranking_question q = question_of_ranking(RANKING(ui));
+	struct analysis *a = analysis_after(ui->state);
 	struct document summary = {.model = ui->m};
+	struct ranked_failures found;
 
-	if (RANKING(ui)->shows_pairs)
-		write_pairs(out, ui, &summary);
+	rank_failures(a, &q, &found);
+	write_ranked_rows(out, ui, &found);
+	if (found.is_incomplete)
+		document_line(&summary, LABEL_NOT_CHECKED, "some failures, so there may be a worse one");
 	else
-		write_singles(out, ui, &summary);
-	add_other_roles(&summary, ui);
+		document_headline(&summary, NULL, TONE_PLAIN,
+		                  q.size == PAIR ?
+		                      "There are no two domains of this level that could fail." :
+		                      "Nothing is up that could fail.");
+	document_add_worse_roles(&summary, a, q.size);
 	overlay_write_summary(out, &summary);
+	vec_free(&found.all);
+	analysis_free(a);
 	return 0;
 }
 
@@ -392,15 +233,21 @@ static void draw_ranking_cell(const struct ui *ui, size_t row, int column, struc
 	const struct ranked *one = ranked_in_row(ui, row);
 	CLEANUP(sb_release) struct strbuf impact = {0};
 
-	if (column != COL_IMPACT || !one || !one->total.count[IMPACT_ANY]) {
+	if (column != COL_IMPACT || !one || one->is_unranked) {
 		overlay_draw_cell(ui, row, column, p);
 		return;
 	}
 	if (damage_tally_has_news(&one->tally))
 		sb_add_damage_tally(&impact, ui->m, &one->tally, pen_room(p));
+	else if (one->failure.needs_moved_leader)
+		sb_add(&impact, "may lose writes, if a leader has moved there");
 	else
 		sb_add(&impact, NO_FURTHER_STOP);
-	pen_put(p, style_of_forecast(health_of_total(&one->total)), sb_text(&impact));
+	pen_put(p,
+	        one->failure.total.count[IMPACT_ANY] ?
+	            style_of_forecast(health_of_total(&one->failure.total)) :
+	            STYLE_AT_RISK,
+	        sb_text(&impact));
 }
 
 /* Losses have rows of their own, so a service with one is also listed under its outage. */
@@ -413,6 +260,20 @@ static enum health health_for_target(const struct service_change *f, unsigned ta
 	return target == TARGET_DATA ? then.data : then.requests;
 }
 
+/* What would be lost and what may be lost get a row each. */
+static void add_each_loss(loss_groups *groups, const struct service_health *then, uint32_t service)
+{
+	struct missing_data lost = then->missing, at_risk = then->missing;
+
+	lost.flags &= PERMANENT_LOSS_FLAGS;
+	at_risk.flags &= PENDING_LOSS_FLAGS;
+	at_risk.lost = 0;
+	if (lost.flags)
+		loss_groups_add(groups, lost, service, then->ndata);
+	if (at_risk.flags && (!lost.flags || data_words_of(then->missing).len > 1))
+		loss_groups_add(groups, at_risk, service, then->ndata);
+}
+
 /* Adds a row for each loss that the selected failure leads to, with its amount. */
 static void add_missing_data(struct document *doc, const struct ui *ui)
 {
@@ -421,7 +282,7 @@ static void add_missing_data(struct document *doc, const struct ui *ui)
 
 	for (uint32_t s = 0; changes && s < ui->m->nservices; s++)
 		if (changes[s].added & LOSS_FLAGS)
-			loss_groups_add(&groups, changes[s].then.missing, s, changes[s].then.ndata);
+			add_each_loss(&groups, &changes[s].then, s);
 	loss_groups_sort(&groups);
 	VEC_EACH(group, &groups) {
 		document_row(doc);
@@ -482,8 +343,8 @@ static const struct missed *requirement_violated_by(const struct ui *ui, const s
 {
 	const struct requirements *rs = &ui->requirements;
 
-	for (size_t i = 0; one->places[1] == NO_PLACE && all_is_up(ui) && i < rs->all.len; i++)
-		if (rs->all.at[i].nplaces == 1 && rs->all.at[i].places[0] == one->places[0] &&
+	for (size_t i = 0; one->failure.places[1] == NO_PLACE && all_is_up(ui) && i < rs->all.len; i++)
+		if (rs->all.at[i].nplaces == 1 && rs->all.at[i].places[0] == one->failure.places[0] &&
 		    !rs->all.at[i].is_anti_affinity)
 			return &rs->all.at[i];
 	return NULL;
@@ -554,7 +415,7 @@ static void choose_selected_row(struct ui *ui)
 	const struct ranked *one = ranked_in_row(ui, r->list.cur);
 
 	if (one)
-		memcpy(r->chosen, one->places, sizeof(r->chosen));
+		memcpy(r->chosen, one->failure.places, sizeof(r->chosen));
 }
 
 static void follow_chosen_row(struct ui *ui)
@@ -573,7 +434,8 @@ static size_t get_ranking_places(const struct ui *ui, place_id ret[PAIR])
 	const struct ranking *r = RANKING(ui);
 	const struct ranked *one = ranked_in_row(ui, r->list.cur);
 
-	memcpy(ret, one && r->chosen[0] == NO_PLACE ? one->places : r->chosen, sizeof(r->chosen));
+	memcpy(ret, one && r->chosen[0] == NO_PLACE ? one->failure.places : r->chosen,
+	       sizeof(r->chosen));
 	return (size_t)(ret[0] != NO_PLACE) + (ret[1] != NO_PLACE);
 }
 

@@ -1,4 +1,4 @@
-/* briefing - shares the rows of a pane among topics, and shortens each to its share */
+/* briefing - shares the rows of a pane among topics, and leaves out what has none */
 #include "ui/widget/briefing_p.h"
 
 #include <string.h>
@@ -9,7 +9,6 @@
 /* Where the items are. */
 struct item_room {
 	int tab, width;
-	bool ascii;
 };
 
 void briefing_release(struct briefing *b)
@@ -137,29 +136,6 @@ static void add_name_in_list(struct strbuf *sb, const struct briefing_topic *top
 		sb_addf(sb, "%s and %zu more", *item->note ? ";" : "", topic->items.len - n);
 }
 
-/* Adds one row for a topic of which not even the first item fits whole. */
-static void add_cut_topic(struct strbuf *sb, const struct briefing_topic *topic,
-                          struct item_room room)
-{
-	const struct briefing_item *first = topic->items.at;
-	const int cells = room.width - room.tab;
-
-	if (!is_list_of_names(topic)) {
-		sb_add_first_words(sb, first->text, cells, room.ascii);
-		return;
-	}
-	sb_addf(sb, "%s%s", first->before, first->text);
-	if (topic->items.len > 1)
-		sb_addf(sb, " and %zu more", topic->items.len - 1);
-	if (text_cells(sb_text(sb)) <= cells)
-		return;
-	sb_clear(sb);
-	if (topic->kind == TOPIC_HARM)
-		sb_addf(sb, topic->items.len == 1 ? "1 service" : "%zu services", topic->items.len);
-	else
-		sb_add_first_words(sb, first->text, cells, room.ascii);
-}
-
 static void begin_item_row(struct lines *ls, int tab)
 {
 	lines_begin(ls, NO_PLACE);
@@ -200,28 +176,6 @@ static size_t count_further_steps(const struct briefing_topic *topic, size_t n)
 	return end - n;
 }
 
-/* Counts the sentences that are left out, or without room for that, hints at them. */
-static void end_with_rest(struct lines *ls, enum topic_kind kind, size_t n, struct item_room room)
-{
-	const struct line *last = &ls->all.at[ls->all.len - 1];
-	CLEANUP(sb_release) struct strbuf rest = {0};
-	int x = 0;
-
-	ARRAY_EACH(span, ls->spans.at + last->first_span, last->nspans) {
-		sb_addn(&rest, ls->text.text + span->start, span->len);
-		x = larger(span->column, x) + text_cells(sb_text(&rest));
-		sb_clear(&rest);
-	}
-	if (kind == TOPIC_REMINDER) /* such a sentence may end with names itself */
-		sb_addf(&rest, " (%zu more line%s)", n, n == 1 ? "" : "s");
-	else
-		sb_addf(&rest, "; and %zu more", n);
-	if (x + text_cells(sb_text(&rest)) <= room.width)
-		lines_add(ls, STYLE_FAINT, sb_text(&rest));
-	else if (x + text_cells(room.ascii ? " ..." : " …") <= room.width)
-		lines_add(ls, STYLE_FAINT, room.ascii ? " ..." : " …");
-}
-
 static void write_first_items(struct lines *ls, const struct briefing_topic *topic, size_t n,
                               struct item_room room)
 {
@@ -243,14 +197,6 @@ static void write_first_items(struct lines *ls, const struct briefing_topic *top
 			begin_item_row(ls, room.tab);
 		lines_wrap_on(ls, topic->style, room.tab, room.tab + 2, room.width, sb_text(&text));
 	}
-	if (n && n < topic->items.len && !topic->is_procedure)
-		end_with_rest(ls, topic->kind, topic->items.len - n, room);
-}
-
-static void write_whole_topic(struct lines *ls, const struct briefing_topic *topic,
-                              struct item_room room)
-{
-	write_first_items(ls, topic, MIN(topic->items.len, (size_t)MAX_ITEMS_WRITTEN), room);
 }
 
 /* Returns the rows that the first `n` items of a topic take. */
@@ -258,39 +204,24 @@ static int count_rows_of_first(const struct briefing_topic *topic, size_t n, str
 {
 	CLEANUP(lines_release) struct lines first = {0};
 
-	write_first_items(&first, topic, MIN(n, topic->items.len), room);
+	if (n)
+		write_first_items(&first, topic, MIN(n, topic->items.len), room);
 	return (int)first.all.len;
 }
 
-/* Begins at the topic's share of its items, which is close, since most are of similar length. */
-static size_t count_fitting_items(const struct briefing_topic *topic, struct item_room room)
+static size_t count_written_items(const struct briefing_topic *topic)
 {
-	const size_t most = MIN(topic->items.len, (size_t)MAX_ITEMS_WRITTEN);
-	size_t n = most * (size_t)topic->rows / (size_t)topic->wanted_rows;
-
-	while (n < most && count_rows_of_first(topic, n + 1, room) <= topic->rows)
-		n++;
-	while (n && count_rows_of_first(topic, n, room) > topic->rows)
-		n--;
-	return n;
+	return MIN(topic->items.len, (size_t)MAX_ITEMS_WRITTEN);
 }
 
-static bool is_vital(const struct briefing_topic *topic)
+/* A last step takes no more rows than the remark that it follows. */
+static size_t count_vital_items(const struct briefing_topic *topic)
 {
-	return topic->kind <= TOPIC_WARNING || topic->nvital || topic->summary;
-}
-
-static int count_vital_rows(const struct briefing_topic *topic, struct item_room room)
-{
-	if (topic->summary)
-		return 1;
 	if (topic->kind == TOPIC_WARNING)
-		return topic->wanted_rows;
-	if (topic->kind == TOPIC_WAY && count_further_steps(topic, 1) == 1) /* not just counted */
-		return count_rows_of_first(topic, 2, room);
-	if (topic->nvital)
-		return least(count_rows_of_first(topic, topic->nvital, room), topic->wanted_rows);
-	return topic->kind == TOPIC_HARM;
+		return topic->items.len;
+	if (topic->kind == TOPIC_WAY && count_further_steps(topic, 1) == 1)
+		return 2;
+	return MAX(topic->nvital, (size_t)(topic->kind == TOPIC_HARM));
 }
 
 static int most_urgent_first(const void *a, const void *b)
@@ -300,203 +231,96 @@ static int most_urgent_first(const void *a, const void *b)
 	return ORDER(y->urgency, x->urgency);
 }
 
-/* Returns a copy of a topic in the order in which it is cut. The caller frees its items. */
-static struct briefing_topic order_by_urgency(const struct briefing_topic *topic)
-{
-	struct briefing_topic copy = *topic;
+/* ---- all topics ---- */
 
-	memset(&copy.items, 0, sizeof(copy.items));
-	VEC_EACH(item, &topic->items)
-		vec_push(&copy.items, *item);
-	vec_sort(&copy.items, most_urgent_first);
-	return copy;
+struct row_dealer {
+	struct item_room room;
+	int left;
+};
+
+/* Shows up to `n` items of a topic, as far as they fit whole into `most` further rows. */
+static void show_items_in(struct row_dealer *d, struct briefing_topic *topic, size_t n, int most)
+{
+	const int limit = topic->rows + least(most, d->left);
+	size_t low = topic->nshown, high = MIN(n, count_written_items(topic));
+
+	if (high > low && count_rows_of_first(topic, high, d->room) <= limit)
+		low = high;
+	while (low + 1 < high) { /* bisection: `low` items fit, and `high` don't */
+		const size_t middle = low + (high - low) / 2;
+
+		*(count_rows_of_first(topic, middle, d->room) <= limit ? &low : &high) = middle;
+	}
+	if (low == topic->nshown)
+		return;
+	const int rows = count_rows_of_first(topic, low, d->room);
+
+	d->left -= rows - topic->rows;
+	topic->rows = rows;
+	topic->nshown = low;
 }
 
-/* Returns the rows in which a topic names all that the rest of the screen doesn't. */
-static int count_urgent_rows(const struct briefing_topic *topic, struct item_room room)
+/* A list also fills the rest of its last row. */
+static void show_items(struct row_dealer *d, struct briefing_topic *topic, size_t n)
 {
-	struct briefing_topic urgent = order_by_urgency(topic);
+	show_items_in(d, topic, n, d->left);
+	if (is_list_of_names(topic))
+		show_items_in(d, topic, SIZE_MAX, 0);
+}
+
+static void show_items_of_kinds(struct row_dealer *d, struct briefing *b, enum topic_kind first,
+                                enum topic_kind last, size_t n)
+{
+	VEC_EACH(topic, &b->topics)
+		if (topic->kind >= first && topic->kind <= last)
+			show_items(d, topic, n);
+}
+
+static size_t count_untold_items(const struct briefing_topic *topic)
+{
 	size_t n = 0;
 
-	while (n < MIN(urgent.items.len, (size_t)MAX_ITEMS_WRITTEN) &&
-	       urgent.items.at[n].urgency == ITEM_UNTOLD)
-		n++;
-	const int rows = n ? count_rows_of_first(&urgent, n, room) : 0;
-
-	vec_free(&urgent.items);
-	return least(rows, topic->wanted_rows);
-}
-
-/* Writes the first items of a topic that has too few rows. Returns how many these are. */
-static size_t write_cut_topic(struct lines *ls, const struct briefing_topic *topic,
-                              struct item_room room)
-{
-	const size_t n = count_fitting_items(topic, room);
-
-	if (n) {
-		write_first_items(ls, topic, n, room);
-	} else if (topic->rows && topic->kind != TOPIC_FILLER && !topic->is_never_cut) {
-		CLEANUP(sb_release) struct strbuf text = {0};
-
-		if (topic->summary && text_cells(topic->summary) > room.width - room.tab)
-			sb_add_first_words(&text, topic->summary, room.width - room.tab, room.ascii);
-		else if (topic->summary)
-			sb_add(&text, topic->summary);
-		else
-			add_cut_topic(&text, topic, room);
-		write_topic_label(ls, topic, room.tab);
-		lines_add(ls, topic->style, sb_text(&text));
-	}
+	VEC_EACH(item, &topic->items)
+		n += item->urgency == ITEM_UNTOLD;
 	return n;
 }
 
-/* Writes a topic in at most its rows. Returns whether it is complete. */
-static bool write_topic(struct lines *ls, const struct briefing_topic *topic, struct item_room room)
+/* The first way out keeps its rows, unless the pane is too small even for the kinds of harm. */
+static void show_vital_items(struct row_dealer *d, struct briefing *b)
 {
-	if (topic->rows >= topic->wanted_rows) {
-		write_whole_topic(ls, topic, room);
-		return true;
-	}
-	struct briefing_topic urgent = order_by_urgency(topic);
-	const size_t n = write_cut_topic(ls, &urgent, room);
+	enum { WORST_HARMS = 3 }; /* lost, may lose and stopped */
 
-	vec_free(&urgent.items);
-	return n == topic->items.len;
-}
-
-/* ---- all topics ---- */
-
-/* Gives a row to each topic of these kinds that wants one. Returns whether any did. */
-static bool deal_rows(struct briefing *b, enum topic_kind first, enum topic_kind last, int *left)
-{
-	const int before = *left;
-
-	VEC_EACH(topic, &b->topics)
-		if (*left > 0 && topic->kind >= first && topic->kind <= last &&
-		    topic->rows < topic->wanted_rows) {
-			topic->rows++;
-			--*left;
-		}
-	return *left < before;
-}
-
-static void measure_topic(struct briefing_topic *topic, struct item_room room)
-{
-	CLEANUP(lines_release) struct lines whole = {0};
-
-	write_whole_topic(&whole, topic, room);
-	topic->wanted_rows = (int)whole.all.len;
-}
-
-/* Gives each topic of a kind the rows for its first `n` items, as far as they go. */
-static void complete_first_items(struct briefing *b, enum topic_kind kind, size_t n,
-                                 struct item_room room, int *left)
-{
-	VEC_EACH(topic, &b->topics) {
-		const int more = topic->kind == kind ? count_rows_of_first(topic, n, room) - topic->rows :
-		                                       0;
-
-		if (more > 0 && more <= *left) {
-			topic->rows += more;
-			*left -= more;
-		}
-	}
-}
-
-static void deal_all_rows(struct briefing *b, enum topic_kind kind, int *left)
-{
-	while (deal_rows(b, kind, kind, left))
-		continue;
-}
-
-static void deal_rows_up_to(struct briefing_topic *topic, int wanted, int *left)
-{
-	const int more = larger(least(wanted - topic->rows, *left), 0);
-
-	topic->rows += more;
-	*left -= more;
-}
-
-static void deal_first_rows(struct briefing *b, enum topic_kind last, int *left)
-{
-	VEC_EACH(topic, &b->topics)
-		deal_rows_up_to(topic, topic->kind <= last, left);
-}
-
-/* Each vital or essential topic gets a row before any but a warning gets a second. */
-static void deal_vital_rows(struct briefing *b, struct item_room room, int *left)
-{
-	enum { WORST_HARMS = 3 }; /* lost, may lose and stopped; the way out precedes the others */
-
-	VEC_EACH(topic, &b->topics)
-		if (topic->kind == TOPIC_WAY && *left > WORST_HARMS)
-			deal_rows_up_to(topic, 1, left);
-	VEC_EACH(topic, &b->topics)
-		deal_rows_up_to(topic, topic->kind <= TOPIC_WARNING, left);
-	VEC_EACH(topic, &b->topics)
-		deal_rows_up_to(topic, is_vital(topic), left);
+	if (d->left > WORST_HARMS)
+		show_items_of_kinds(d, b, TOPIC_WAY, TOPIC_WAY, 1);
 	VEC_EACH(topic, &b->topics)
 		if (topic->kind <= TOPIC_WARNING)
-			deal_rows_up_to(topic, count_vital_rows(topic, room), left);
-	complete_first_items(b, TOPIC_WARNING, 1, room, left);
-	deal_first_rows(b, TOPIC_SENTENCES, left);
+			show_items(d, topic, topic->kind == TOPIC_WAY ? 1 : count_vital_items(topic));
+}
+
+static void share_rows(struct row_dealer *d, struct briefing *b)
+{
+	enum { FEW_UNTOLD = 8 }; /* so many names that the screen has nowhere else precede the causes */
+
+	show_vital_items(d, b);
 	VEC_EACH(topic, &b->topics)
-		deal_rows_up_to(topic, count_vital_rows(topic, room), left);
-}
-
-/* Lets the lists name the services that the screen has nowhere else, a row at a time. */
-static void deal_urgent_rows(struct briefing *b, struct item_room room, int *left)
-{
-	for (int before = -1; *left > 0 && *left != before;) {
-		before = *left;
-		VEC_EACH(topic, &b->topics)
-			if (topic->kind == TOPIC_HARM && *left > 0)
-				deal_rows_up_to(topic, least(topic->rows + 1, count_urgent_rows(topic, room)),
-				                left);
-	}
-}
-
-/* Sentences get their ends, and the way out its alternative, before the lists of harm wrap. */
-static void share_rows(struct briefing *b, struct item_room room, int left)
-{
-	deal_vital_rows(b, room, &left);
-	deal_first_rows(b, TOPIC_REMINDER, &left);
-	deal_urgent_rows(b, room, &left);
-	complete_first_items(b, TOPIC_SENTENCES, 1, room, &left); /* its end has the cause */
-	complete_first_items(b, TOPIC_NAMES, 1, room, &left);
-	complete_first_items(b, TOPIC_WAY, 2, room, &left);
-	deal_first_rows(b, TOPIC_EXTRA, &left);
-	complete_first_items(b, TOPIC_SENTENCES, 2, room, &left);
-	complete_first_items(b, TOPIC_REMINDER, 1, room, &left);
-	complete_first_items(b, TOPIC_EXTRA, 1, room, &left);
-	deal_all_rows(b, TOPIC_HARM, &left);
-	deal_all_rows(b, TOPIC_NAMES, &left);
-	deal_all_rows(b, TOPIC_SENTENCES, &left);
-	for (enum topic_kind kind = TOPIC_WAY; kind <= TOPIC_FOOTNOTE; kind++)
-		deal_all_rows(b, kind, &left);
-	complete_first_items(b, TOPIC_FILLER, MAX_ITEMS_WRITTEN, room, &left);
-}
-
-/* Offers each topic the rows that those before it can't fill. Returns those that are left. */
-static int pass_on_unused_rows(struct briefing *b, struct item_room room, int unused)
-{
-	VEC_EACH(topic, &b->topics) {
-		CLEANUP(lines_release) struct lines trial = {0};
-
-		if (topic->rows >= topic->wanted_rows || topic->kind == TOPIC_FILLER)
-			continue;
-		topic->rows += unused;
-		write_topic(&trial, topic, room);
-		unused = topic->rows - (int)trial.all.len;
-		topic->rows -= unused;
-	}
-	return unused;
+		if (count_untold_items(topic) <= FEW_UNTOLD)
+			show_items(d, topic, count_untold_items(topic));
+	show_items_of_kinds(d, b, TOPIC_NAMES, TOPIC_SENTENCES, 1);
+	VEC_EACH(topic, &b->topics)
+		show_items(d, topic, count_vital_items(topic));
+	show_items_of_kinds(d, b, TOPIC_REMINDER, TOPIC_REMINDER, 1);
+	show_items_of_kinds(d, b, TOPIC_SENTENCES, TOPIC_SENTENCES, 2);
+	show_items_of_kinds(d, b, TOPIC_WAY, TOPIC_WAY, 2);
+	show_items_of_kinds(d, b, TOPIC_HARM, TOPIC_REMINDER, SIZE_MAX);
+	show_items_of_kinds(d, b, TOPIC_INVENTORY, TOPIC_EXTRA, 1);
+	for (enum topic_kind kind = TOPIC_INVENTORY; kind <= TOPIC_FILLER; kind++)
+		show_items_of_kinds(d, b, kind, kind, SIZE_MAX);
 }
 
 /* Drops the empty topics, gives the items their labels, and sets the rows that each topic wants. */
 static struct item_room prepare_topics(struct briefing *b, const struct pane *p)
 {
-	struct item_room room = {p->tab, p->width, p->ascii};
+	struct item_room room = {p->tab, p->width};
 
 	VEC_KEEP(topic, &b->topics, topic->items.len > 0);
 	VEC_EACH(topic, &b->topics)
@@ -509,7 +333,7 @@ static struct item_room prepare_topics(struct briefing *b, const struct pane *p)
 			if (strchr(item->note, '.'))
 				item->note = TEXT(&b->arena, sb_add_labeled_text, p->labels, item->note);
 		}
-		measure_topic(topic, room);
+		topic->wanted_rows = count_rows_of_first(topic, count_written_items(topic), room);
 	}
 	return room;
 }
@@ -521,7 +345,8 @@ struct briefing_rows briefing_measure(struct briefing *b, const struct model *la
 	                                             &(struct pane){.width = width, .labels = labels});
 
 	VEC_EACH(topic, &b->topics) {
-		const int vital = count_vital_rows(topic, room);
+		const int vital = least(count_rows_of_first(topic, count_vital_items(topic), room),
+		                        topic->wanted_rows);
 
 		rows.vital += vital;
 		rows.essential += topic->kind == TOPIC_SENTENCES ?
@@ -532,26 +357,32 @@ struct briefing_rows briefing_measure(struct briefing *b, const struct model *la
 	return rows;
 }
 
+/* Returns how many statements a topic leaves out. A list is one, and counts its own rest. */
+static size_t count_left_out(const struct briefing_topic *topic)
+{
+	if (topic->kind == TOPIC_FILLER)
+		return 0;
+	return is_list_of_names(topic) ? !topic->nshown : topic->items.len - topic->nshown;
+}
+
 void pane_add_briefing(struct pane *p, struct briefing *b, int rows)
 {
-	const struct item_room room = prepare_topics(b, p);
-
-	share_rows(b, room, rows - (int)p->lines.all.len);
-	const int unused = pass_on_unused_rows(b, room, 0);
+	struct row_dealer dealer = {prepare_topics(b, p), rows - (int)p->lines.all.len};
 	const char *last_label = "";
+	int wanted = 0;
 
-	if (unused)
-		pass_on_unused_rows(b, room, unused);
+	VEC_EACH(topic, &b->topics)
+		wanted += topic->wanted_rows;
+	ARRAY_EACH(topic, b->topics.at, wanted > dealer.left ? b->topics.len : 0)
+		vec_sort(&topic->items, most_urgent_first);
+	share_rows(&dealer, b);
 	VEC_EACH(topic, &b->topics) {
-		const size_t before = p->lines.all.len;
-
+		p->withheld += count_left_out(topic);
+		if (!topic->nshown)
+			continue;
 		topic->continues = !strcmp(topic->label, last_label);
+		last_label = topic->label;
 		p->lines.section++;
-		const bool is_complete = write_topic(&p->lines, topic, room);
-		const int written = (int)(p->lines.all.len - before);
-
-		last_label = written ? topic->label : last_label;
-		if (!is_complete && topic->kind < TOPIC_FILLER)
-			p->withheld += (size_t)(topic->wanted_rows - written);
+		write_first_items(&p->lines, topic, topic->nshown, dealer.room);
 	}
 }

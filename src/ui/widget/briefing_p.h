@@ -5,8 +5,9 @@
  *	way out:  bring back zone-a
  *	          or for billing, promote d1
  *
- * The vital topics get their rows first. Then each essential one gets a row, and then each minor
- * one, before any gets a second. No name is ever cut, and a topic that leaves out items says so.
+ * An item is a statement, which is printed whole or left out, and a list of names ends with the
+ * count of the others. The vital topics get their rows first, then the first item of each essential
+ * one, and then its others. Minor topics only get the rows that are left.
  */
 #ifndef UI_WIDGET_BRIEFING_P_H
 #define UI_WIDGET_BRIEFING_P_H
@@ -19,14 +20,14 @@ enum { MAX_ITEMS_WRITTEN = 250 }; /* of a topic; it counts the others */
 enum topic_kind {
 	TOPIC_HARM,      /* its first row is vital; names in groups, each with a note */
 	TOPIC_WAY,       /* its first item is vital; each on its own line */
-	TOPIC_WARNING,   /* all of its rows are vital, unless it has a summary */
+	TOPIC_WARNING,   /* all of its items are vital */
 	TOPIC_NAMES,     /* essential, and separated by commas */
 	TOPIC_SENTENCES, /* essential, and each on its own line */
 	TOPIC_REMINDER,  /* like that, but its further items come after those of the above */
 	TOPIC_INVENTORY, /* minor, and separated by commas */
 	TOPIC_EXTRA,     /* minor, and each on its own line */
 	TOPIC_FOOTNOTE,  /* like that, in the rows that those above leave */
-	TOPIC_FILLER,    /* the same, but only whole, and not counted if it is left out */
+	TOPIC_FILLER,    /* the same, but not counted if it is left out */
 };
 
 /* How much the rest of the screen says about a name. A list that is cut begins with the last. */
@@ -44,12 +45,11 @@ struct briefing_topic {
 	enum topic_kind kind;
 	enum text_style style;
 	VEC(struct briefing_item) items;
-	const char *summary;   /* one row that stands for a first item without room; or NULL */
 	bool is_procedure;     /* if it is shortened, it says that more steps follow */
-	bool is_never_cut;     /* without room for its first item, it leaves its rows to others */
 	bool continues;        /* the rows above it have the same label, which isn't repeated */
 	size_t nvital;         /* so many of its first items are vital, whatever its kind is */
-	int rows, wanted_rows; /* that it gets, and that all items need */
+	size_t nshown;         /* its first items that have got their rows */
+	int rows, wanted_rows; /* of those, and of all items */
 };
 
 struct briefing {

@@ -101,7 +101,7 @@ static size_t end_of_whole_facts(const struct pane *p, size_t top, int rows)
 
 	if (limit >= p->lines.all.len)
 		return p->lines.all.len;
-	while (!p->cuts_facts && end > top && lines[end].section == lines[end - 1].section)
+	while (end > top && lines[end].section == lines[end - 1].section)
 		end--;
 	return end > top ? end : limit;
 }
@@ -118,6 +118,15 @@ static size_t top_of_page(const struct pane *p, int rows)
 	return top;
 }
 
+static size_t count_facts(const struct pane *p, size_t first, size_t end)
+{
+	size_t n = 0;
+
+	for (size_t i = first; i < end; i++)
+		n += i == first || p->lines.all.at[i].section != p->lines.all.at[i - 1].section;
+	return n;
+}
+
 void pane_draw(const struct pane *p, struct grid *g, struct rect r, const char *how, uint16_t link)
 {
 	CLEANUP(sb_release) struct strbuf more = {0};
@@ -125,11 +134,12 @@ void pane_draw(const struct pane *p, struct grid *g, struct rect r, const char *
 	if (r.h < 1)
 		return;
 	const size_t top = top_of_page(p, r.h - 1), end = end_of_whole_facts(p, top, r.h - 1);
-	const size_t below = p->lines.all.len - end + p->withheld, hidden = below ? below : top;
+	const size_t below = count_facts(p, end, p->lines.all.len) + p->withheld;
+	const size_t hidden = below ? below : count_facts(p, 0, top);
 	const char *which = below ? "more" : "earlier";
 
 	if (hidden)
-		sb_addf(&more, " %zu %s %s", hidden, which, hidden == 1 ? "line" : "lines");
+		sb_addf(&more, " %zu %s", hidden, which);
 	if (how && (hidden || p->omits_reasons) &&
 	    text_cells(sb_text(&more)) + text_cells(how) + text_cells(sb_text(&p->title)) + FRAME_W <=
 	        r.w)

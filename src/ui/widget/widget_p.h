@@ -190,8 +190,7 @@ struct pane {
 	const struct model *labels; /* shortens the names in it, or NULL */
 	bool ascii;
 	int tab;         /* aligns its documents: see struct document_output */
-	bool cuts_facts; /* it uses its last rows even for the start of a longer fact */
-	size_t withheld; /* further lines that only the details have */
+	size_t withheld; /* further facts that only the details have */
 	bool omits_reasons; /* its lists name everything, but only the details say why */
 	unsigned page; /* the page of facts to draw; it wraps around after the last */
 };

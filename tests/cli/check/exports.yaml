@@ -195,7 +195,7 @@
       mentions: |
         1 2 | b2 | 2 b1 b2 b5 b3 b6 1 2 | 1 0 0 | 2 2 | 3 3 | 1 2 | b2 b3 | b2
       says: |
-        ◒ b2,b5 ◒ b3,b6 1 in sync, needs 2 PARTLY DOWN
+        ◒ b2,b5 ◒ b3,b6 1/3 2 PARTLY DOWN
     - run: whatif --verbose input.yaml heal then drain b1 --fail-on outage
       exit: 0
       facts: |

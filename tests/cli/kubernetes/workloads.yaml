@@ -166,7 +166,7 @@
       mentions: |
         1 | zone-1 zone-2 | 1-1 1-2 2-1 2-2 node-1-1 | 3 2 | 1 0 0 0 | 1 0 0 0 | node-1-1 | 3 node-1-1 | node-1-1
       says: |
-        +- zone-1 --+ +- zone-2 --+
+        + zone-1 -+ + zone-2 -+
         If node-1-1
         - If node-1-1 fails ----------------------------------------------------------
         would stop

@@ -44,7 +44,7 @@
   steps:
     - run: render placement.yaml --panel replicas --size 120x35 --keys K
       exit: 0
-      text: ['(?m)^.ledger\b.*needs 3']
+      text: ['(?m)^.ledger\b.* 4/5 +3 ']
     - run: render placement.yaml --panel replicas --size 200x55 --keys K
       exit: 0
       text: ['(?m)^.orders-db\b.*(degraded|no spare|ok).*LOST 30 s']

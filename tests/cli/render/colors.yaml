@@ -81,8 +81,8 @@
       exit: 0
       stdout: |
         {"version": 2, "width": 40, "height": 12, "duration": 10.2, "title": "a\\x1b[31m <b>&<U+202E>", "theme": {"fg": "#d8dce4", "bg": "#16181d", "palette": "#000000:#cd0000:#00cd00:#cdcd00:#1e90ff:#cd00cd:#00cdcd:#e5e5e5"}}
-        [0, "o", "\u001b[?25l\u001b[2J\u001b[1;1H\u001b[0m \u001b[0;1ma\\x1b[31m <b>&<U+202E>\u001b[0m           \u001b[0;1;38;5;16;48;5;117m Map \u001b[0m\u001b[K\u001b[2;1H\u001b[0m \u001b[0;38;5;16;48;5;79m ALL SERVICES UP \u001b[0;38;5;221m  1 requirement is m…\u001b[0m\u001b[K\u001b[3;1H\u001b[0m\u001b[0m\u001b[K\u001b[4;1H\u001b[0m \u001b[0;38;5;246mIf killed\u001b[0m   \u001b[0;38;5;246mLevel\u001b[0m   \u001b[0;38;5;246mStop Lose\u001b[0m\u001b[K\u001b[5;1H\u001b[0m\u001b[0;1;38;5;117m>\u001b[0;38;5;246m▾\u001b[0;1;38;5;117m \u001b[0;1;38;5;16;48;5;117m東京\u001b[0m      \u001b[0;38;5;246m地域\u001b[0m       \u001b[0;38;5;221m1\u001b[0m    \u001b[0;1;38;5;177m1\u001b[0m\u001b[K\u001b[6;1H\u001b[0m   \u001b[0;38;5;246m \u001b[0;1;38;5;117m \u001b[0m一      \u001b[0;38;5;246m機械\u001b[0m       \u001b[0;38;5;246m-\u001b[0m    \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[7;1H\u001b[0m   \u001b[0;38;5;246m \u001b[0;1;38;5;117m \u001b[0m二      \u001b[0;38;5;246m機械\u001b[0m       \u001b[0;38;5;246m-\u001b[0m    \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[8;1H\u001b[0m \u001b[0;38;5;246m▾\u001b[0;1;38;5;117m \u001b[0;1m大阪\u001b[0m      \u001b[0;38;5;246m地域\u001b[0m       \u001b[0;38;5;246m-\u001b[0m    \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[9;1H\u001b[0m   \u001b[0;38;5;246m \u001b[0;1;38;5;117m \u001b[0m三      \u001b[0;38;5;246m機械\u001b[0m       \u001b[0;38;5;246m-\u001b[0m    \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[10;1H\u001b[0m \u001b[0;1;38;5;117m→ services  \u001b[0m\u001b[K\u001b[11;1H\u001b[0m \u001b[0;38;5;242m─\u001b[0m \u001b[0;38;5;246mNothing real is touched.\u001b[0m \u001b[0;38;5;242m───────────\u001b[0m\u001b[K\u001b[12;1H\u001b[0m \u001b[0;1;38;5;117mK\u001b[0;38;5;246m kill 東京\u001b[0m   \u001b[0;1;38;5;117m→\u001b[0;38;5;246m services\u001b[0m   \u001b[0;1;38;5;117m?\u001b[0;38;5;246m help\u001b[0m\u001b[K"]
-        [3.5, "o", "\u001b[5;1H\u001b[0m \u001b[0;38;5;246m▾\u001b[0;1;38;5;117m \u001b[0;1m東京\u001b[0m      \u001b[0;38;5;246m地域\u001b[0m       \u001b[0;38;5;221m1\u001b[0m    \u001b[0;1;38;5;177m1\u001b[0m\u001b[K\u001b[6;1H\u001b[0m\u001b[0;1;38;5;117m>\u001b[0m  \u001b[0;38;5;246m \u001b[0;1;38;5;117m \u001b[0;1;38;5;16;48;5;117m一\u001b[0m      \u001b[0;38;5;246m機械\u001b[0m       \u001b[0;38;5;246m-\u001b[0m    \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[12;1H\u001b[0m \u001b[0;1;38;5;117mK\u001b[0;38;5;246m kill 一\u001b[0m   \u001b[0;1;38;5;117m→\u001b[0;38;5;246m services\u001b[0m   \u001b[0;1;38;5;117mS\u001b[0;38;5;246m fix\u001b[0m   \u001b[0;1;38;5;117m?\u001b[0;38;5;246m help"]
+        [0, "o", "\u001b[?25l\u001b[2J\u001b[1;1H\u001b[0m \u001b[0;1ma\\x1b[31m <b>&<U+202E>\u001b[0m           \u001b[0;1;38;5;16;48;5;117m Map \u001b[0m\u001b[K\u001b[2;1H\u001b[0m \u001b[0;38;5;16;48;5;79m ALL SERVICES UP \u001b[0;38;5;221m  1 requirement is m…\u001b[0m\u001b[K\u001b[3;1H\u001b[0m\u001b[0m\u001b[K\u001b[4;1H\u001b[0m \u001b[0;38;5;246mIf killed\u001b[0m   \u001b[0;38;5;246mLevel\u001b[0m   \u001b[0;38;5;246mStop Lose\u001b[0m\u001b[K\u001b[5;1H\u001b[0m\u001b[0;1;38;5;117m>\u001b[0;38;5;246m▾\u001b[0;1;38;5;117m \u001b[0;1;38;5;16;48;5;117m東京\u001b[0m      \u001b[0;38;5;246m地域\u001b[0m       \u001b[0;38;5;221m1\u001b[0m    \u001b[0;1;38;5;177m1\u001b[0m\u001b[K\u001b[6;1H\u001b[0m   \u001b[0;38;5;246m \u001b[0;1;38;5;117m \u001b[0m一      \u001b[0;38;5;246m機械\u001b[0m       \u001b[0;38;5;246m-\u001b[0m    \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[7;1H\u001b[0m   \u001b[0;38;5;246m \u001b[0;1;38;5;117m \u001b[0m二      \u001b[0;38;5;246m機械\u001b[0m       \u001b[0;38;5;246m-\u001b[0m    \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[8;1H\u001b[0m \u001b[0;38;5;246m▾\u001b[0;1;38;5;117m \u001b[0;1m大阪\u001b[0m      \u001b[0;38;5;246m地域\u001b[0m       \u001b[0;38;5;246m-\u001b[0m    \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[9;1H\u001b[0m   \u001b[0;38;5;246m \u001b[0;1;38;5;117m \u001b[0m三      \u001b[0;38;5;246m機械\u001b[0m       \u001b[0;38;5;246m-\u001b[0m    \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[10;1H\u001b[0m \u001b[0;1;38;5;117m→ services  \u001b[0m\u001b[K\u001b[11;1H\u001b[0m \u001b[0;38;5;242m─\u001b[0m \u001b[0;38;5;246mNothing real is touched.\u001b[0m \u001b[0;38;5;242m───────────\u001b[0m\u001b[K\u001b[12;1H\u001b[0m \u001b[0;1;38;5;117mK\u001b[0;38;5;246m kill 東京\u001b[0m   \u001b[0;1;38;5;117mX\u001b[0;38;5;246m isolate\u001b[0m   \u001b[0;1;38;5;117m?\u001b[0;38;5;246m help\u001b[0m\u001b[K"]
+        [3.5, "o", "\u001b[5;1H\u001b[0m \u001b[0;38;5;246m▾\u001b[0;1;38;5;117m \u001b[0;1m東京\u001b[0m      \u001b[0;38;5;246m地域\u001b[0m       \u001b[0;38;5;221m1\u001b[0m    \u001b[0;1;38;5;177m1\u001b[0m\u001b[K\u001b[6;1H\u001b[0m\u001b[0;1;38;5;117m>\u001b[0m  \u001b[0;38;5;246m \u001b[0;1;38;5;117m \u001b[0;1;38;5;16;48;5;117m一\u001b[0m      \u001b[0;38;5;246m機械\u001b[0m       \u001b[0;38;5;246m-\u001b[0m    \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[12;1H\u001b[0m \u001b[0;1;38;5;117mK\u001b[0;38;5;246m kill 一\u001b[0m   \u001b[0;1;38;5;117mX\u001b[0;38;5;246m isolate\u001b[0m   \u001b[0;1;38;5;117mS\u001b[0;38;5;246m fix\u001b[0m   \u001b[0;1;38;5;117m?\u001b[0;38;5;246m help\u001b[0m\u001b[K"]
         [4.2, "m", "kill 一"]
         [4.2, "o", "\u001b[2;1H\u001b[0m \u001b[0;38;5;16;48;5;221m NO SPARE \u001b[0;1m  注文 has no spare.\u001b[0m\u001b[K\u001b[5;1H\u001b[0m \u001b[0;38;5;246m▾\u001b[0;1;38;5;117m \u001b[0;1m東京\u001b[0m      \u001b[0;38;5;246m地域\u001b[0m       \u001b[0;38;5;221m1\u001b[0m    \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[6;1H\u001b[0m\u001b[0;1;38;5;117m>\u001b[0m  \u001b[0;38;5;246m \u001b[0;1;38;5;117m \u001b[0;1;38;5;16;48;5;117m一\u001b[0m      \u001b[0;38;5;246m機械\u001b[0m    \u001b[0;1;38;5;231;48;5;160mDEAD\u001b[0m\u001b[K\u001b[7;1H\u001b[0m   \u001b[0;38;5;246m \u001b[0;1;38;5;117m \u001b[0m二      \u001b[0;38;5;246m機械\u001b[0m       \u001b[0;38;5;221m1\u001b[0m    \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[8;1H\u001b[0m \u001b[0;38;5;246m▾\u001b[0;1;38;5;117m \u001b[0;1m大阪\u001b[0m      \u001b[0;38;5;246m地域\u001b[0m       \u001b[0;38;5;221m1\u001b[0m    \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[9;1H\u001b[0m   \u001b[0;38;5;246m \u001b[0;1;38;5;117m \u001b[0m三      \u001b[0;38;5;246m機械\u001b[0m       \u001b[0;38;5;221m1\u001b[0m    \u001b[0;38;5;246m-\u001b[0m\u001b[K\u001b[11;1H\u001b[0m \u001b[0;38;5;242m─\u001b[0m start\u001b[0;38;5;246m › \u001b[0;1mkill 一\u001b[0m \u001b[0;38;5;242m────────────────────\u001b[0m\u001b[K\u001b[12;1H\u001b[0m \u001b[0;1;38;5;117mK\u001b[0;38;5;246m heal 一\u001b[0m   \u001b[0;1;38;5;117mu\u001b[0;38;5;246m undo\u001b[0m   \u001b[0;1;38;5;117mS\u001b[0;38;5;246m fix\u001b[0m   \u001b[0;1;38;5;117m?\u001b[0;38;5;246m help\u001b[0m\u001b[K"]
         [10.2, "o", "\u001b[0m"]
@@ -118,10 +118,10 @@
         <text x="9" y="193" textLength="342">- Nothing real is touched. -----------</text>
         <text x="9" y="211" font-weight="bold">K</text>
         <text x="27" y="211" textLength="81">kill ????</text>
-        <text x="135" y="211" textLength="18" font-weight="bold">-&gt;</text>
-        <text x="162" y="211" textLength="72">services</text>
-        <text x="261" y="211" font-weight="bold">?</text>
-        <text x="279" y="211" textLength="36">help</text>
+        <text x="135" y="211" font-weight="bold">X</text>
+        <text x="153" y="211" textLength="63">isolate</text>
+        <text x="243" y="211" font-weight="bold">?</text>
+        <text x="261" y="211" textLength="36">help</text>
         </g>
         <g display="none">
         <animate attributeName="display" calcMode="discrete" values="none;inline;none" keyTimes="0;0.2692;0.5385" dur="13000ms" repeatCount="indefinite"/>
@@ -181,12 +181,10 @@
         <text x="234" y="193" textLength="117">-------------</text>
         <text x="9" y="211" font-weight="bold">K</text>
         <text x="27" y="211" textLength="81">kill ????</text>
-        <text x="135" y="211" font-weight="bold">u</text>
-        <text x="153" y="211" textLength="36">undo</text>
-        <text x="216" y="211" font-weight="bold">S</text>
-        <text x="234" y="211" textLength="27">fix</text>
-        <text x="288" y="211" font-weight="bold">?</text>
-        <text x="306" y="211" textLength="36">help</text>
+        <text x="135" y="211" font-weight="bold">X</text>
+        <text x="153" y="211" textLength="63">isolate</text>
+        <text x="243" y="211" font-weight="bold">?</text>
+        <text x="261" y="211" textLength="36">help</text>
         </g>
         </g>
         </svg>
@@ -243,24 +241,24 @@
 
           OUTAGE   All 3 services stop (1 partly); archive may lose data.
 
-         If killed    Stop Lose | Service     Quorum          Now         Data
-         - eu-west       +   2* | ledger (3)! XRX needs 2     DOWN
-          - eu-west-a    +    1 | events (2)  XXL needs 2     PARTLY DOWN
-           - rack-1   DEAD      | archive     X S no primary  DOWN, may lose writes
-              a1      DEAD      | L leader  S learner  X dead  (3) worst of 3 shards
-              a2      DEAD      | * may lose all  + more requests fail  ! weak spot
-           + rack-2      +    1 +-- Now ------------------------- press 3 for details -
-          - eu-west-b DEAD      | may lose: data of archive, only if what failed never
-           + rack-3   DEAD      |             returns
-          - eu-west-c    +    2 | why:      archive: its primary was on feed-9, and
-           + rack-4      +    2 |             nothing takes over
-         - us-east       -   1* |           ledger and 1 more: 2 of its 3 replicas were
-          - us-east-a    -   1* |             in rack-3 and feed-9, and it needs 2
-           + rack-5      -   1* | way out:  bring back feed-9
-         Shared                 |           or press W for a plan with 3 steps
-        >  feed-9     DEAD      | detail:   events: 1 of 2 partitions read-only
-           kernel-6.1    +   2* |
-         region>az>rack>node    |
+         If killed   Stop Lose | Service      Up Need  Now          Data
+         - eu-west      +   2* | ledger (3)! 1/3   2   DOWN
+          - ..west-a    +    1 | events (2)  1/3   2   PARTLY DOWN
+           - rack-1  DEAD      | archive     0/1   1   DOWN         may lose writes
+              a1     DEAD      | * may lose all  + more requests fail  ! weak spot
+              a2     DEAD      +-- Now -------------------------- press 3 for details -
+           + rack-2     +    1 | why:     archive: its primary was on feed-9, and
+          - ..west-b DEAD      |            nothing takes over
+           + rack-3  DEAD      |          ledger and 1 more: 2 of its 3 replicas were
+          - ..west-c    +    2 |            in rack-3 and feed-9, and it needs 2
+           + rack-4     +    2 | way out: bring back feed-9
+         - us-east      -   1* |          or press W for a plan with 3 steps
+          - ..east-a    -   1* | terms:   'may lose' means lost if what failed never
+           + rack-5     -   1* |            returns
+         Shared                | detail:  events: 1 of 2 partitions read-only
+        >  feed-9    DEAD      |
+           kern..6.1    +   2* |
+         region>az>rack>node   |
          - start > drain rack-3 > kill feed-9 -----------------------------------------
          K heal feed-9   W recover   u undo   -> services   Tab view   ? help   q quit
     - run: render --panel map --ascii --size 120x40 --keys ':drain rack-3 then kill feed-9<Enter>2' input.yaml
@@ -284,13 +282,13 @@
                     the only remaining copy was lagging by an unknown amount
                     may lose acknowledged writes that hadn't reached d1, usually few
           way out:  bring back feed-9
-                    or force a quorum on d1, if possible (loses what survivors lack)
+                    or force a quorum on d1, if possible (loses writes not copied there)
           assumes:  Raft for archive, since no 'system' is set
                     set 'system' to what it runs, or to stateless for an app
           terms:    'may lose' means lost if what failed never returns
           try:      press R to bring back feed-9
                     press A to force a quorum on d1
-                      loses what survivors lack
+                      loses writes not copied there
 
           Next failures that would hurt:
           node d1                   may lose all
@@ -355,42 +353,42 @@
           1-8 stopped, 9-59 strong
         |
 
-        | If killed    Stop Lose │ Service     Quorum          Now         Data
-          1-9 faint, 14-22 faint, 24-24 frame, 26-32 faint, 38-43 faint, 54-56 faint, 66-69 faint
-        | ▾ eu-west      +1   2* │ ledger (3)! ✕✕● needs 2   PARTLY DOWN, may lose writes
-          1-1 faint, 2-2 focus, 3-9 strong, 16-17 at-risk, 21-22 loses, 24-24 frame, 26-31 strong, 32-35 faint, 36-36 at-risk, 38-38 killed, 39-39 stops, 40-40 ok, 42-48 stops, 52-62 stopped, 63-64 faint, 65-79 loses
-        |  ▾ eu-west-a DEAD      │ events (2)  ✕★● needs 2     no spare
-          2-2 faint, 3-3 focus, 4-12 faint, 14-17 killed, 24-24 frame, 26-31 strong, 32-35 faint, 38-38 stops, 39-40 ok, 54-61 at-risk
-        |>  ▾ rack-1   DEAD      │ archive     ✕ □ no primary  DOWN, may lose writes
-          0-0 focus, 3-3 faint, 4-4 focus, 5-10 chosen, 14-17 stops, 24-24 frame, 26-32 strong, 38-38 killed, 40-40 strong, 42-51 stops, 54-57 stopped, 58-59 faint, 60-74 loses
-        |      a1      DEAD      │ ★ leader  □ shut down  ✕ dead  (3) worst of 3 shards
-          4-4 faint, 5-5 focus, 6-7 faint, 14-17 stops, 24-24 frame, 26-26 ok, 27-33 faint, 36-36 strong, 37-46 faint, 49-49 stops, 50-54 faint, 60-77 faint
-        |      a2      DEAD      │ * may lose all  ! weak spot
-          4-4 faint, 5-5 focus, 6-7 faint, 14-17 stops, 24-24 frame, 26-26 loses, 27-39 faint, 42-42 at-risk, 43-52 faint
-        |   ▸ rack-2   DEAD      ├── Now ───────────────────────── press 3 for details ─
-          3-3 faint, 4-4 focus, 5-10 faint, 14-17 stops, 24-26 frame, 27-31 focus, 32-56 frame, 57-77 faint, 78-78 frame
-        |  ▾ eu-west-b   +1    1 │ may lose: data of ledger and archive, only if what
-          2-2 faint, 3-3 focus, 4-12 strong, 16-17 at-risk, 22-22 loses, 24-24 frame, 26-35 faint
-        |   ▸ rack-3     +1    1 │             failed never returns
+        | If killed    Stop Lose │ Service      Up Need Now           Data
+          1-9 faint, 14-22 faint, 24-24 frame, 26-32 faint, 39-40 faint, 42-45 faint, 47-49 faint, 61-64 faint
+        | ▾ eu-west      +1   2* │ ledger (3) ! 1/3  2  PARTLY DOWN   may lose writes
+          1-1 faint, 2-2 focus, 3-9 strong, 16-17 at-risk, 21-22 loses, 24-24 frame, 26-31 strong, 32-35 faint, 37-37 at-risk, 39-41 stops, 47-57 stopped, 61-75 loses
+        |  ▾ eu-west-a DEAD      │ events (2)   2/3  2  no spare
+          2-2 faint, 3-3 focus, 4-12 faint, 14-17 killed, 24-24 frame, 26-31 strong, 32-35 faint, 47-54 at-risk
+        |>  ▾ rack-1   DEAD      │ archive      0/1  1  DOWN          may lose writes
+          0-0 focus, 3-3 faint, 4-4 focus, 5-10 chosen, 14-17 stops, 24-24 frame, 26-32 strong, 39-41 stops, 47-50 stopped, 61-75 loses
+        |      a1      DEAD      │ (3) worst of 3 shards  * may lose all  ! weak spot
+          4-4 faint, 5-5 focus, 6-7 faint, 14-17 stops, 24-24 frame, 29-46 faint, 49-49 loses, 50-62 faint, 65-65 at-risk, 66-75 faint
+        |      a2      DEAD      ├── Now ───────────────────────── press 3 for details ─
+          4-4 faint, 5-5 focus, 6-7 faint, 14-17 stops, 24-26 frame, 27-31 focus, 32-56 frame, 57-77 faint, 78-78 frame
+        |   ▸ rack-2   DEAD      │ why:     ledger (1 of 3 shards): 2 of its 3 replicas
+          3-3 faint, 4-4 focus, 5-10 faint, 14-17 stops, 24-24 frame, 26-34 faint
+        |  ▾ eu-west-b   +1    1 │            were in eu-west-a, and it needs 2
+          2-2 faint, 3-3 focus, 4-12 strong, 16-17 at-risk, 22-22 loses, 24-24 frame
+        |   ▸ rack-3     +1    1 │          archive: both of its replicas were in
           3-3 faint, 4-4 focus, 16-17 at-risk, 22-22 loses, 24-24 frame
-        |  ▾ eu-west-c   +1    - │ why:      ledger (1 of 3 shards): 2 of its 3 replicas
-          2-2 faint, 3-3 focus, 4-12 strong, 16-17 at-risk, 22-22 faint, 24-24 frame, 26-35 faint
-        |   ▸ rack-4     +1    - │             were in eu-west-a, and it needs 2
-          3-3 faint, 4-4 focus, 16-17 at-risk, 22-22 faint, 24-24 frame
-        | ▾ us-east    SHUT DOWN │           archive: both of its replicas were in
+        |  ▾ eu-west-c   +1    - │            eu-west-a and d1
+          2-2 faint, 3-3 focus, 4-12 strong, 16-17 at-risk, 22-22 faint, 24-24 frame
+        |   ▸ rack-4     +1    - │ way out: bring back eu-west-a
+          3-3 faint, 4-4 focus, 16-17 at-risk, 22-22 faint, 24-24 frame, 26-34 faint
+        | ▾ us-east    SHUT DOWN │          or press W for a plan with 1 step
           1-1 faint, 2-2 focus, 3-9 faint, 14-22 drained, 24-24 frame
-        |  ▾ us-east-a SHUT DOWN │             eu-west-a and d1
-          2-2 faint, 3-3 focus, 4-12 faint, 14-22 faint, 24-24 frame
-        |   ▸ rack-5   SHUT DOWN │ way out:  bring back eu-west-a
-          3-3 faint, 4-4 focus, 5-10 faint, 14-22 faint, 24-24 frame, 26-35 faint
-        | Shared                 │           or press W for a plan with 1 step
-          1-6 faint, 24-24 frame
-        |   feed-9       +1    1 │ pauses:   events: 9 s; ledger, 2 of 3 shards: 2 s
-          1-1 faint, 2-2 focus, 16-17 at-risk, 22-22 loses, 24-24 frame, 26-35 faint
-        |   kernel-6.1   +1   1* │ detail:   ledger: 1 of 3 shards stops
-          1-1 faint, 2-2 focus, 16-17 at-risk, 21-22 loses, 24-24 frame, 26-35 faint
-        | region›az›rack›node    │
-          1-19 faint, 24-24 frame
+        |  ▾ us-east-a SHUT DOWN │ shards:  ledger may lose acknowledged writes in
+          2-2 faint, 3-3 focus, 4-12 faint, 14-22 faint, 24-24 frame, 26-34 faint
+        |   ▸ rack-5   SHUT DOWN │            ledger-2
+          3-3 faint, 4-4 focus, 5-10 faint, 14-22 faint, 24-24 frame
+        | Shared                 │ pauses:  events: 9 s; ledger, 2 of 3 shards: 2 s
+          1-6 faint, 24-24 frame, 26-34 faint
+        |   feed-9       +1    1 │ terms:   'may lose' means lost if what failed never
+          1-1 faint, 2-2 focus, 16-17 at-risk, 22-22 loses, 24-24 frame, 26-34 faint
+        |   kernel-6.1   +1   1* │            returns
+          1-1 faint, 2-2 focus, 16-17 at-risk, 21-22 loses, 24-24 frame
+        | region›az›rack›node    │ detail:  ledger: 1 of 3 shards stops
+          1-19 faint, 24-24 frame, 26-34 faint
         | ─ start › kill eu-west-a and drain d1 ────────────────────────────────────────
           1-1 frame, 8-10 faint, 11-37 strong, 39-78 frame
         | K keep rack-1 dead   W recover   u undo   → services   ? help   q quit
@@ -461,41 +459,41 @@
           1-17 badge-ok, 18-77 at-risk
         |
 
-        |            ╭───── virginia ──────╮ ireland
-          12-17 frame, 19-26 strong, 28-34 frame, 36-42 strong
-        |           >zone-a    zone-b zone-c zone-d  Quorum         If zone-a fails
-          11-11 focus, 12-20 chosen, 22-27 strong, 29-34 strong, 36-41 strong, 44-49 faint, 59-73 focus
-        | config     ★ a1      ● b1   ● c1   ·       3 up, needs 2  → no spare
-          1-6 strong, 12-13 ok selected, 14-15 faint selected, 16-20 plain selected, 22-23 ok, 24-25 faint, 29-30 ok, 31-32 faint, 36-36 frame, 59-68 faint
-        | sessions ! ★!a2 ●!a4 ● b2   ·      ·       needs 2      → down, may lose writes
-          1-8 strong, 9-10 at-risk, 12-15 at-risk selected, 16-16 plain selected, 17-20 at-risk selected, 22-23 ok, 24-25 faint, 29-29 frame, 36-36 frame, 57-62 at-risk, 63-64 faint, 65-79 loses
-        | orders (6) ● 4 nodes ●      ●      ·       needs 2        → no spare
-          1-6 strong, 7-10 faint, 12-12 ok selected, 13-20 faint selected, 22-22 ok, 29-29 ok, 36-36 frame, 59-68 faint
-        | carts      ● a3      ● b4   ● c3   ·       3 up, needs 2  → no spare
-          1-5 strong, 12-13 ok selected, 14-15 faint selected, 16-20 plain selected, 22-23 ok, 24-25 faint, 29-30 ok, 31-32 faint, 36-36 frame, 59-68 faint
-        | billing    ★ a3      ·      ◇ c4   ○ d1    primary up → read-only, may lose 1 s
-          1-7 strong, 12-13 ok selected, 14-15 faint selected, 16-20 plain selected, 22-22 frame, 29-30 ok, 31-32 faint, 36-37 ok, 38-39 faint, 55-65 at-risk, 66-67 faint, 68-79 loses
-        | would stop 2         0      0      0       services if that AZ fails
-          1-10 faint, 12-12 at-risk, 22-22 faint, 29-29 faint, 36-36 faint, 44-68 faint
-        | may lose   2         0      0      0
-          1-8 faint, 12-12 at-risk, 22-22 faint, 29-29 faint, 36-36 faint
+        |            ╭──── virginia ────╮ ireland
+          12-16 frame, 18-25 strong, 27-31 frame, 33-39 strong
+        |           >zone-a zone-b zone-c zone-d  Up Need If zone-a fails
+          11-11 focus, 12-17 chosen, 19-24 strong, 26-31 strong, 33-38 strong, 41-42 faint, 44-47 faint, 49-63 focus
+        | config     ★      ●      ●      ·       3→2  2  → no spare
+          1-6 strong, 12-12 ok selected, 13-17 plain selected, 19-19 ok, 26-26 ok, 33-33 frame, 49-58 faint
+        | sessions ! ★! ●!  ●      ·      ·       3→1  2  → down      → may lose writes
+          1-8 strong, 9-10 at-risk, 12-13 at-risk selected, 14-14 plain selected, 15-16 at-risk selected, 17-17 plain selected, 19-19 ok, 26-26 frame, 33-33 frame, 41-43 at-risk, 49-54 at-risk, 61-77 loses
+        | orders (6) ●      ●      ●      ·       3→2  2  → no spare
+          1-6 strong, 7-10 faint, 12-12 ok selected, 13-17 plain selected, 19-19 ok, 26-26 ok, 33-33 frame, 49-58 faint
+        | carts      ●      ●      ●      ·       3→2  2  → no spare
+          1-5 strong, 12-12 ok selected, 13-17 plain selected, 19-19 ok, 26-26 ok, 33-33 frame, 49-58 faint
+        | billing    ★      ·      ◇      ○       1→0  1  → read-only → may lose 1 s
+          1-7 strong, 12-12 ok selected, 13-17 plain selected, 19-19 frame, 26-26 ok, 33-33 ok, 41-43 at-risk, 49-59 at-risk, 61-74 loses
+        | would stop 2      0      0      0       services if that AZ fails
+          1-10 faint, 12-12 at-risk, 19-19 faint, 26-26 faint, 33-33 faint, 41-65 faint
+        | may lose   2      0      0      0
+          1-8 faint, 12-12 at-risk, 19-19 faint, 26-26 faint, 33-33 faint
         | ★ leader  ● replica  ○ standby  ◇ backup  (6) = 6 shards  ! weak spot
           1-1 ok, 2-8 faint, 11-11 ok, 12-19 faint, 22-22 ok, 23-30 faint, 33-33 ok, 34-40 faint, 46-56 faint, 59-59 at-risk, 60-69 faint
         |
 
-        | ─ If zone-a fails ────────────────────────────────────────────────────────────
-          1-1 frame, 2-18 focus, 19-78 frame
+        | ─ If zone-a fails ────────────────────────────── 1 more: press 3 for details ─
+          1-1 frame, 2-18 focus, 19-48 frame, 49-77 faint, 78-78 frame
         | may lose:   sessions (writes); billing (up to 1 s)
           1-12 faint, 13-50 loses
         | would stop: sessions, billing
           1-12 faint, 13-29 at-risk
+        | pauses:     orders: 9 s
+          1-12 faint
         | weak spot:  'sessions' breaks anti-affinity: 2 replicas in zone-a
           1-12 faint
         |             sessions must survive any one AZ, but 2 of its 3 replicas are in
 
         |               zone-a
-
-        |
 
         | ─ Nothing real is touched. The file has 2 scenarios: press o. ────────────────
           1-1 frame, 3-61 faint, 63-78 frame
@@ -512,30 +510,30 @@
           1-8 stopped, 9-48 strong
         |
 
-        |            ╭───── virginia ──────╮ ireland
-          12-17 frame, 19-26 strong, 28-34 frame, 36-42 strong
-        |           >zone-a ✕  zone-b zone-c zone-d  Quorum         Now
-          11-11 focus, 12-20 killed, 22-27 strong, 29-34 strong, 36-41 strong, 44-49 faint, 59-61 faint
-        | config     ✕ a1      ● b1   ● c1   ·       2 up, needs 2  no spare
-          1-6 strong, 12-20 killed-body selected, 22-23 ok, 24-25 faint, 29-30 ok, 31-32 faint, 36-36 frame, 59-66 at-risk
-        | sessions ! ✕!a2 ✕!a4 ● b2   ·      ·       1 up, needs 2  DOWN, may lose writes
-          1-8 strong, 9-10 at-risk, 12-20 killed-body selected, 22-23 ok, 24-25 faint, 29-29 frame, 36-36 frame, 44-56 stops, 59-62 stopped, 63-64 faint, 65-79 loses
-        | orders (6) ✕ 4 nodes ●      ●      ·       needs 2        no spare
-          1-6 strong, 7-10 faint, 12-20 killed-body selected, 22-22 ok, 29-29 ok, 36-36 frame, 59-66 at-risk
-        | carts      ✕ a3      ● b4   ● c3   ·       2 up, needs 2  no spare
-          1-5 strong, 12-20 killed-body selected, 22-23 ok, 24-25 faint, 29-30 ok, 31-32 faint, 36-36 frame, 59-66 at-risk
-        | billing    ✕ a3      ·      ◇ c4   ○ d1    no primary   READ-ONLY, may lose 1 s
-          1-7 strong, 12-20 killed-body selected, 22-22 frame, 29-30 ok, 31-32 faint, 36-37 ok, 38-39 faint, 44-53 stops, 57-65 stopped, 66-67 faint, 68-79 loses
-        | also stop            3      3      0       services if that AZ also fails
-          1-9 faint, 22-22 at-risk, 29-29 at-risk, 36-36 faint, 44-73 faint
-        | may lose             1      0      1
-          1-8 faint, 22-22 at-risk, 29-29 faint, 36-36 at-risk
+        |            ╭──── virginia ────╮ ireland
+          12-16 frame, 18-25 strong, 27-31 frame, 33-39 strong
+        |           >zone-a zone-b zone-c zone-d  Up Need Now         Data
+          11-11 focus, 12-17 killed, 19-24 strong, 26-31 strong, 33-38 strong, 41-42 faint, 44-47 faint, 49-51 faint, 61-64 faint
+        | config     ✕      ●      ●      ·       2/3  2  no spare    safe
+          1-6 strong, 12-17 killed-body selected, 19-19 ok, 26-26 ok, 33-33 frame, 49-56 at-risk, 61-64 faint
+        | sessions ! ✕! ✕!  ●      ·      ·       1/3  2  DOWN        may lose writes
+          1-8 strong, 9-10 at-risk, 12-17 killed-body selected, 19-19 ok, 26-26 frame, 33-33 frame, 41-43 stops, 49-52 stopped, 61-75 loses
+        | orders (6) ✕      ●      ●      ·       2/3  2  no spare    safe
+          1-6 strong, 7-10 faint, 12-17 killed-body selected, 19-19 ok, 26-26 ok, 33-33 frame, 49-56 at-risk, 61-64 faint
+        | carts      ✕      ●      ●      ·       2/3  2  no spare    safe
+          1-5 strong, 12-17 killed-body selected, 19-19 ok, 26-26 ok, 33-33 frame, 49-56 at-risk, 61-64 faint
+        | billing    ✕      ·      ◇      ○       0/1  1  READ-ONLY   may lose 1 s
+          1-7 strong, 12-17 killed-body selected, 19-19 frame, 26-26 ok, 33-33 ok, 41-43 stops, 49-57 stopped, 61-72 loses
+        | also stop         3      3      0       services if that AZ also fails
+          1-9 faint, 19-19 at-risk, 26-26 at-risk, 33-33 faint, 41-70 faint
+        | may lose          1      0      1
+          1-8 faint, 19-19 at-risk, 26-26 faint, 33-33 at-risk
         | ● replica  ○ standby  ◇ backup  ✕ dead  (6) = 6 shards  ! weak spot
           1-1 ok, 2-9 faint, 12-12 ok, 13-20 faint, 23-23 ok, 24-30 faint, 33-33 stops, 34-38 faint, 44-54 faint, 57-57 at-risk, 58-67 faint
         |
 
-        | ─ Now ───────────────────────────────────── 1 more line: press 3 for details ─
-          1-1 frame, 2-6 focus, 7-43 frame, 44-77 faint, 78-78 frame
+        | ─ Now ────────────────────────────────────────── 1 more: press 3 for details ─
+          1-1 frame, 2-6 focus, 7-48 frame, 49-77 faint, 78-78 frame
         | may lose: sessions (writes); billing (up to 1 s)
           1-10 faint, 11-48 loses
         | stopped:  sessions (no quorum); billing (no primary)
@@ -546,8 +544,8 @@
 
         |           or press W for a plan with 2 steps
 
-        | pauses:   orders: 9 s; and 1 more
-          1-10 faint, 22-33 faint
+        | pauses:   orders: 9 s
+          1-10 faint
         | ─ start › kill zone-a ────────────────────────────────────────────────────────
           1-1 frame, 8-10 faint, 11-21 strong, 23-78 frame
         | K heal zone-a   W recover   u undo   A promote d1   S fix   ? help   q quit
@@ -563,46 +561,46 @@
           1-17 badge-ok, 18-77 at-risk
         |
 
-        | If killed   Stop Lose │ Service     Quorum           If zone-a fails
-          1-9 faint, 13-21 faint, 23-23 frame, 25-31 faint, 37-42 faint, 54-68 focus
-        | ▾ virginia     5   5* │ config      ★●●  needs 2     → no spare  pauses 2 s
-          1-1 faint, 2-2 focus, 3-10 strong, 16-16 at-risk, 20-21 loses, 23-23 frame, 25-30 strong, 37-37 chosen, 38-39 ok, 54-63 faint, 66-75 faint
-        |> ▾ zone-a      2    2 │ sessions !  ★●●  needs 2     → down, may lose writes
-          0-0 focus, 2-2 faint, 3-3 focus, 4-9 chosen, 16-16 at-risk, 21-21 loses, 23-23 frame, 25-32 strong, 34-34 at-risk, 37-38 chosen, 39-39 ok, 54-59 at-risk, 60-61 faint, 62-76 loses
-        |   ▸ dc-a1!     -    - │ orders (6)  ★●●  needs 2     → no spare  pauses 9 s
-          3-3 faint, 4-4 focus, 10-10 at-risk, 16-16 faint, 21-21 faint, 23-23 frame, 25-30 strong, 31-34 faint, 37-37 chosen, 38-39 ok, 54-63 faint, 66-75 faint
-        |   ▸ dc-a2!     1    1 │ carts       ●●●  needs 2     → no spare  pauses 2 s
-          3-3 faint, 4-4 focus, 10-10 at-risk, 16-16 at-risk, 21-21 loses, 23-23 frame, 25-29 strong, 37-37 chosen, 38-39 ok, 54-63 faint, 66-75 faint
-        |  ▾ zone-b      -    - │ billing     ★ ◇○ primary up  → read-only → may lose 1 s
-          2-2 faint, 3-3 focus, 4-9 strong, 16-16 faint, 21-21 faint, 23-23 frame, 25-31 strong, 37-37 chosen, 39-40 ok, 54-64 at-risk, 66-79 loses
-        |   ▸ dc-b1      -    - │ ★ leader  ○ standby  ◇ backup  (6) worst of 6 shards
-          3-3 faint, 4-4 focus, 16-16 faint, 21-21 faint, 23-23 frame, 25-25 ok, 26-32 faint, 35-35 ok, 36-43 faint, 46-46 ok, 47-53 faint, 59-76 faint
-        |  ▾ zone-c      -    - │ ● in zone-a  * may lose all  ! weak spot
-          2-2 faint, 3-3 focus, 4-9 strong, 16-16 faint, 21-21 faint, 23-23 frame, 25-25 chosen, 26-35 faint, 38-38 loses, 39-51 faint, 54-54 at-risk, 55-64 faint
-        |   ▸ dc-c1      -    - ├── If zone-a fails ───────────────────── 3 more lines ─
-          3-3 faint, 4-4 focus, 16-16 faint, 21-21 faint, 23-25 frame, 26-42 focus, 43-63 frame, 64-77 faint, 78-78 frame
-        | ▾ ireland      -    - │ may lose:  data of sessions and billing, only if
-          1-1 faint, 2-2 focus, 3-9 strong, 16-16 faint, 21-21 faint, 23-23 frame, 25-35 faint
-        |  ▾ zone-d      -    - │              zone-a never returns
-          2-2 faint, 3-3 focus, 4-9 strong, 16-16 faint, 21-21 faint, 23-23 frame
-        |   ▸ dc-d1      -    - │ why:       sessions: 2 of its 3 replicas are in
+        | If killed   Stop Lose │ Service         Up Need If zone-a fails
+          1-9 faint, 13-21 faint, 23-23 frame, 25-31 faint, 41-42 faint, 44-47 faint, 49-63 focus
+        | ▾ virginia     5   5* │ config      ★●● 3→2  2  → no spare
+          1-1 faint, 2-2 focus, 3-10 strong, 16-16 at-risk, 20-21 loses, 23-23 frame, 25-30 strong, 37-37 chosen, 38-39 ok, 49-58 faint
+        |> ▾ zone-a      2    2 │ sessions !  ★●● 3→1  2  → down      → may lose writes
+          0-0 focus, 2-2 faint, 3-3 focus, 4-9 chosen, 16-16 at-risk, 21-21 loses, 23-23 frame, 25-32 strong, 34-34 at-risk, 37-38 chosen, 39-39 ok, 41-43 at-risk, 49-54 at-risk, 61-77 loses
+        |   ▸ dc-a1!     -    - │ orders (6)  ★●● 3→2  2  → no spare
+          3-3 faint, 4-4 focus, 10-10 at-risk, 16-16 faint, 21-21 faint, 23-23 frame, 25-30 strong, 31-34 faint, 37-37 chosen, 38-39 ok, 49-58 faint
+        |   ▸ dc-a2!     1    1 │ carts       ●●● 3→2  2  → no spare
+          3-3 faint, 4-4 focus, 10-10 at-risk, 16-16 at-risk, 21-21 loses, 23-23 frame, 25-29 strong, 37-37 chosen, 38-39 ok, 49-58 faint
+        |  ▾ zone-b      -    - │ billing     ★◇○ 1→0  1  → read-only → may lose 1 s
+          2-2 faint, 3-3 focus, 4-9 strong, 16-16 faint, 21-21 faint, 23-23 frame, 25-31 strong, 37-37 chosen, 38-39 ok, 41-43 at-risk, 49-59 at-risk, 61-74 loses
+        |   ▸ dc-b1      -    - │ ★ leader  ○ standby  * may lose all  ! weak spot
+          3-3 faint, 4-4 focus, 16-16 faint, 21-21 faint, 23-23 frame, 25-25 ok, 26-32 faint, 35-35 ok, 36-43 faint, 46-46 loses, 47-59 faint, 62-62 at-risk, 63-72 faint
+        |  ▾ zone-c      -    - ├── If zone-a fails ────── 1 more: press 3 for details ─
+          2-2 faint, 3-3 focus, 4-9 strong, 16-16 faint, 21-21 faint, 23-25 frame, 26-42 focus, 43-48 frame, 49-77 faint, 78-78 frame
+        |   ▸ dc-c1      -    - │ why:       sessions: 2 of its 3 replicas are in
           3-3 faint, 4-4 focus, 16-16 faint, 21-21 faint, 23-23 frame, 25-35 faint
-        |                       │              zone-a, and it needs 2
-          23-23 frame
-        |                       │            billing: its primary is in zone-a, and
-          23-23 frame
-        |                       │              failover is manual
-          23-23 frame
+        | ▾ ireland      -    - │              zone-a, and it needs 2
+          1-1 faint, 2-2 focus, 3-9 strong, 16-16 faint, 21-21 faint, 23-23 frame
+        |  ▾ zone-d      -    - │            billing: its primary is in zone-a, and
+          2-2 faint, 3-3 focus, 4-9 strong, 16-16 faint, 21-21 faint, 23-23 frame
+        |   ▸ dc-d1      -    - │              failover is manual
+          3-3 faint, 4-4 focus, 16-16 faint, 21-21 faint, 23-23 frame
         |                       │ weak spot: 'sessions' breaks anti-affinity: 2 replicas
           23-23 frame, 25-35 faint
-        |                       │              in zone-a; and 1 more
-          23-23 frame, 47-58 faint
-        | region›az›dc›rack     │ pauses:    orders: 9 s; config and carts: 2 s
+        |                       │              in zone-a
+          23-23 frame
+        |                       │ pauses:    orders: 9 s; config and carts: 2 s
+          23-23 frame, 25-35 faint
+        |                       │ terms:     'may lose' means lost if zone-a never
+          23-23 frame, 25-35 faint
+        |                       │              returns
+          23-23 frame
+        | region›az›dc›rack     │ detail:    billing: stale read-only
           1-17 faint, 23-23 frame, 25-35 faint
         | ─ Nothing real is touched. The file has 2 scenarios: press o. ────────────────
           1-1 frame, 3-61 faint, 63-78 frame
-        | ↑↓ choose   K kill zone-a   → services   S fix   / search   ? help   q quit
-          1-2 key, 3-12 faint, 13-13 key, 14-25 faint, 29-29 key, 30-38 faint, 42-42 key, 43-46 faint, 50-50 key, 51-57 faint, 61-61 key, 62-66 faint, 70-70 key, 71-75 faint
+        | ↑↓ choose   K kill zone-a   X isolate   → services   S fix   ? help   q quit
+          1-2 key, 3-12 faint, 13-13 key, 14-25 faint, 29-29 key, 30-37 faint, 41-41 key, 42-50 faint, 54-54 key, 55-58 faint, 62-62 key, 63-67 faint, 71-71 key, 72-76 faint
     - run: render '<demo>' --format cells --size 80x24 --panel shards --after 'kill zone-a'
       exit: 0
       stdout: |
@@ -632,7 +630,7 @@
           1-8 strong, 11-14 faint, 28-35 at-risk
         | 1 of 10, 3 more below
           1-21 faint
-        | ─ sessions ───────────────────────────────── lines 1 to 8 of 16: press Enter ─
+        | ─ sessions ───────────────────────────────── lines 1 to 8 of 17: press Enter ─
           1-1 frame, 2-11 focus, 12-44 frame, 45-77 faint, 78-78 frame
         |  a2  DEAD  replica, in zone-a, which failed
           2-3 strong, 6-9 stops, 12-43 faint
@@ -665,4 +663,4 @@
       db: {system: primary-standby, failover: auto, replicas: [a, b]}
   run: render FILE cut a b --panel replicas --format cells
   exit: 0
-  text: ['2 primaries +SPLIT BRAIN.*\n.* \d+-\d+ stops, \d+-\d+ split']
+  text: ['- +- +SPLIT BRAIN.*\n.* \d+-\d+ stops, \d+-\d+ split']

@@ -73,4 +73,4 @@
       log: {system: kafka, min.insync.replicas: 2, replicas: [a1, a2, b1, b2, c1, c2]}
   steps:
     - {run: render FILE kill a --panel replicas --size 40x12, exit: 0, text: ['in doubt: log\n']}
-    - {run: render FILE kill a --panel replicas --keys 3, exit: 0, text: [the file doesn't confirm for log]}
+    - {run: render FILE kill a --panel replicas --keys 3, exit: 0, text: ['unknown: +\(1\) .* log ']}

@@ -113,17 +113,16 @@
          input.yaml (simulation)                       Map  Replicas  Shards  Timeline
           ALL SERVICES UP   1 requirement is missed.
 
-         If killed  Stop Lose │ Service   Quorum            If zone-a fails
-        >▾ zone-a      -    - │ postgres  ★●● 3 up, needs 2 → no spare  pauses 40 s
-             a1        -    - │ cache     ★●● 3 up, needs 2 → no spare  pauses 20 s
-             a2        -    - │ app       ●●  2 of 2 up     ok          pauses 40 s
-         ▾ zone-b      -    - │ shop (2)! ●●  2 of 2 up     → no spare  pauses 40 s
-             b1        -    - │ slow      ●●  2 of 2 up     → no spare  pauses 40 s
-             b2        -    - │ reader    ●●  2 of 2 up     ok
-         ▾ zone-c      -    - │ frozen    ●●  2 of 2 up     ok
-             c1        -    - │ ★ leader  ● replica  (2) worst of 2 shards  ● in zone-a
-             c2        -    - │ Stop, Lose = how many services  ! weak spot
-                              ├── If zone-a fails ─────────────── press 3 for details ─
+         If killed  Stop Lose │ Service        Up Need If zone-a fails
+        >▾ zone-a      -    - │ postgres   ★●● 3→2  2  → no spare
+             a1        -    - │ cache      ★●● 3→2  2  → no spare
+             a2        -    - │ app        ●●  2/2  1  ok
+         ▾ zone-b      -    - │ shop (2) ! ●●  2→1  1  → no spare
+             b1        -    - │ slow       ●●  2→1  1  → no spare
+             b2        -    - │ reader     ●●  2/2  1  ok
+         ▾ zone-c      -    - │ frozen     ●●  2/2  1  ok
+             c1        -    - │ ★ leader  ● replica  (2) worst of 2 shards  ! weak spot
+             c2        -    - ├── If zone-a fails ─────────────── press 3 for details ─
                               │ would stop: nothing
                               │ weak spot:  shop-1 must be back within 15 s, but if
                               │               zone-a fails, shop would pause
@@ -131,9 +130,10 @@
                               │               15 s)
                               │             postgres, slow and app 40 s; cache 20 s
                               │
+                              │
          zone › node          │
          ─ Nothing real is touched. ───────────────────────────────────────────────────
-         ↑↓ choose   K kill zone-a   → services   S fix   Tab view   ? help   q quit
+         ↑↓ choose   K kill zone-a   X isolate   → services   S fix   ? help   q quit
     - run: render input.yaml --keys 6jjj
       exit: 0
       stdout: |2
@@ -165,12 +165,13 @@
       exit: 0
       not_text: [DOWN, LOST]
       mentions: |
-        1 | shop-1 15s | 5 40s | 2 2 40s | shop-1 1 2 40s | shop-2 2 2 40s | 2 2 40s | 1 2 40s | 2 2 20s | 15s | rto 15s
+        1 | 1 19 35 | shop-1 15s | 5 7 | 2 2 0 40s | shop-1 1 2 0 40s | shop-2 2 2 0 40s | 1 2 0 40s | 2 2 0 20s | 2 2 0 40s | 2 2 0 0
+        2 2 0 0 | 2 3 | 1 2 | 40s 15s | 40s | 40s
       says: |
-        zone-a (zone)
-        If it fails: 5 services pause up to 40 s
-        If it is shut down: no outage
-        shop must be back within 15 s
+        input.yaml (simulation)
+        pause: if zone-a fails, 5 of 7 services pause.
+        1 of 2 instances is up
+        ! shop-1 must be back within 15 s, but if zone-a fails, shop would pause.
     - run: render input.yaml --panel timeline kill a1
       exit: 0
       not_text: [DOWN, LOST]
@@ -188,11 +189,11 @@
       store: {system: cassandra, replication_factor: 3, replicas: [a1, a2, a3, b1, b2, b3, c1, c2, c3], survive: [rack]}
   steps:
     - run: render FILE kill r1 --panel map
-      text: ['(?m)store \? .* in doubt *$', '(?m)kv .* no spare +new leader *$']
+      text: ['(?m)store \? .* in doubt *$', '(?m)kv .* no spare *$', 'kv: new leader']
     - run: render FILE kill r1 --panel replicas --size 120x30
       text: ['(?m)store \? .* in doubt *$', 'kv .* no spare +safe']
     - run: render FILE --panel map
-      text: ['store .* in doubt,? +pauses 2 s']
+      text: ['(?s)store [^\n]* in doubt.*pauses: +kv and store: 2 s']
     - run: render FILE --panel map --keys '/r1<Enter>K<Esc>u:accept '
       text: ['(?m)store .* ok *$']
 
@@ -214,8 +215,8 @@
           DATA LOSS   cache lost data and is in doubt.  dc1 failed.
 
                      ╭───>dc1 ✕ ───╮ ╭ dc2 ╮
-                     r1 ✕    r2 ✕    r3      Quorum         Now
-         cache ?     ✕       ✕       ★       primary up     in doubt, LOST 1 s
+                     r1 ✕    r2 ✕    r3      Up Need Now           Data
+         cache ?     ✕       ✕       ★       1/3  1  in doubt      LOST 1 s
          would stop                  1       services if that host also fails
          may lose                    1
          ★ leader  ✕ dead  ? in doubt
@@ -242,8 +243,8 @@
           DATA LOSS   cache lost data.  r1 failed.
 
                      ╭──── dc1 ────╮ ╭ dc2 ╮
-                    >r1 ✕    r2      r3      Quorum         Now
-         cache ?     ✕       ★       ○       primary up     degraded, LOST 1 s
+                    >r1 ✕    r2      r3      Up Need Now           Data
+         cache ?     ✕       ★       ○       2/3  1  degraded      LOST 1 s
          would stop          ?       0       services if that host also fails
          may lose            1       0
          ★ leader  ○ standby  ✕ dead  ? in doubt
@@ -618,7 +619,7 @@
       region-outage: [kill virginia, accept billing, heal virginia]
   run: render FILE --panel replicas --keys '<Enter>'
   exit: 0
-  text: [ALL SERVICES UP, 'needs \d +→ no spare']
+  text: [ALL SERVICES UP, '3→2 +2 +→ no spare']
 
 - name: add-starts-full-1
   why: + must start on a column that can take the replica.
@@ -862,7 +863,7 @@
   steps:
     - run: render FILE kill a b --panel map --size 80x24
       exit: 0
-      text: ['cass .*● see details ', 'quorum: +cass: needs 2 locally; 1 of 2 do']
+      text: ['cass .*● 1/3 +2 ', 'quorum: +cass: 1 up in east, needs 2']
 
 - name: explorer-doubt
   why: A row whose result rests on an unknown has a mark.
@@ -1076,4 +1077,4 @@
   steps:
     - run: render FILE kill a b --panel map --size 80x24
       exit: 0
-      text: ['wide .*● see details ', 'quorum: +wide: 2 datacenters, needs 2']
+      text: ['wide .*● 2/3 +2 ', 'quorum: +wide: 2 datacenters, needs 2']

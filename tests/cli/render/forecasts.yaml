@@ -22,25 +22,25 @@
   steps:
     - run: render FILE --keys '/kleyer<Enter>'
       exit: 0
-      text: ['> +▸ …kleyer! +7 +8\*', 'Quorum +If fra-kleyer fails', 'builds .* → down, may lose all', 'configuration-etcd breaks']
+      text: ['> +▸ …kleyer! +7 +8\*', 'Need +If fra-kleyer fails', 'builds .* → down +→ may lose all', 'configuration-etcd breaks']
       not_text: [DOWN, LOST]
     - run: render FILE --size 120x36 --keys '/a1<Enter>'
       text: ['pauses: +orders:? 40 s', 'orders .* would lose 30 s']
     - run: render FILE --keys '/kleyer<Enter>K/hanauer<Enter>'
-      text: ['configuration.* → down', 'builds .* DOWN, may lose all']
+      text: ['configurati.* → down', 'builds .* DOWN +may lose all']
     - run: render FILE --keys ':kill frankfurt<Enter>/kleyer<Enter>'
       exit: 0
       text: ['K keep fra-kleyer dead']
       not_text: ['a1!']
     - run: render FILE --size 80x13 --keys ':kill fra-kleyer<Enter>'
       exit: 0
-      text: ['↓ 3 more \(2 with a loss\): 2 DOWN']
+      text: ['↓ 3 more: 2 stopped, 2 may lose \(tickets, reports\)']
     - run: render FILE --keys ':cut germany america<Enter>'
       exit: 0
-      text: ['germany .1. +LINK CUT', 'america .2. +LINK CUT']
+      text: ['germany +1 ', 'america +2 ']
     - run: render FILE --keys w
       text: ['frankfurt .* 8 services stop, 1 may lose all, 8 risk writes']
-    - run: render FILE --panel replicas --keys ':kill frankfurt<Enter>'
+    - run: render FILE --panel replicas --size 86x24 --keys ':kill frankfurt<Enter>'
       exit: 0
       text: ['✕✕!', '✕ dead']
       not_text: [more columns]
@@ -78,7 +78,7 @@
       builds: {system: single, replicas: [a2]}
       orders: {system: patroni, replicas: [a1, d1]}
   run: render FILE --panel replicas --keys ':kill nuremberg<Enter>c'
-  text: [' 1✕4●! ', '4● = 4 replicas']
+  text: [' ✕4●! ', '4● = 4 replicas']
 
 - name: render-full-screen-tells-facts-from-forecasts
   why: A full grid had no legend, and its forecast was red and had the title Now.
@@ -91,13 +91,13 @@
       text: ['nat .* → down\n.* at-risk\n']
       not_text: ['\d-\d+ (stops|stopped|lost)']
     - run: render aws.yaml --panel replicas --keys ':kill us-east-1<Enter>/us-west-2<Enter>'
-      text: ['✕ dead', 'events .* DOWN, LOST 30 s, may lose all', 'also now: +web, thumbnails \(stopped\)', 'may lose: +orders-db \(all data\)']
+      text: ['✕ dead', 'events .* DOWN +LOST, may lose all', 'also now: +events \(LOST 30 s, may lose all\); web, thumbnails \(stopped\)', 'may lose: +orders-db \(all data\)']
     - run: render bank.yaml --panel replicas --keys Kl
       text: ['may lose 1 s', '─ If dc2 also fails ─']
     - run: render bank.yaml --panel replicas --keys K
       text: ['stopped: .*ledger.*primary']
-    - run: render platform.yaml --size 80x23 --keys '/rack1<Enter>3'
-      text: ['logs.*pauses']
+    - run: render platform.yaml --size 80x23 --keys '/rack1<Enter>3<PgDn><PgDn><PgDn><PgDn>'
+      text: ['pauses: +logs +about']
     - run: render aws.yaml --size 140x36 --keys '/us-east-1a<Enter>'
       text: ['orders-db .* pauses 2 min', 'events .* no spare']
 

@@ -10,19 +10,19 @@
       1-7 badge-risk, 8-18 strong
     |
 
-    | If killed  Stop Lose │ Service  Quorum            Now         Data
-      1-9 faint, 12-20 faint, 22-22 frame, 24-30 faint, 33-38 faint, 51-53 faint, 63-66 faint
-    |>▾ a        DEAD      │ s        ✕●● 2 up, needs 2 no spare    new leader
-      0-0 focus, 1-1 faint, 2-2 focus, 3-3 chosen, 12-15 killed, 22-22 frame, 24-24 strong, 33-33 killed, 34-35 ok, 51-58 at-risk, 63-72 faint
+    | If killed  Stop Lose │ Service        Up Need Now           Data
+      1-9 faint, 12-20 faint, 22-22 frame, 24-30 faint, 39-40 faint, 42-45 faint, 47-49 faint, 61-64 faint
+    |>▾ a        DEAD      │ s        ✕ ● ● 2/3  2  no spare
+      0-0 focus, 1-1 faint, 2-2 focus, 3-3 chosen, 12-15 killed, 22-22 frame, 24-24 strong, 33-33 killed, 35-35 ok, 37-37 ok, 47-54 at-risk
     |     n1     DEAD      │
       3-3 faint, 4-4 focus, 5-6 faint, 12-15 stops, 22-22 frame
     | ▾ b           1    - │ ● replica  ✕ dead  Stop, Lose = how many services
       1-1 faint, 2-2 focus, 3-3 strong, 15-15 at-risk, 20-20 faint, 22-22 frame, 24-24 ok, 25-32 faint, 35-35 stops, 36-40 faint, 43-72 faint
-    |     n2        1    - │
-      3-3 faint, 4-4 focus, 15-15 at-risk, 20-20 faint, 22-22 frame
-    | ▾ c           1    - ├── Now ─────────────────────────────────────────────────
-      1-1 faint, 2-2 focus, 3-3 strong, 15-15 at-risk, 20-20 faint, 22-24 frame, 25-29 focus, 30-78 frame
-    |     n3        1    - │ pauses: 11 s
+    |     n2        1    - ├── Now ─────────────────────────────────────────────────
+      3-3 faint, 4-4 focus, 15-15 at-risk, 20-20 faint, 22-24 frame, 25-29 focus, 30-78 frame
+    | ▾ c           1    - │ pauses: 11 s
+      1-1 faint, 2-2 focus, 3-3 strong, 15-15 at-risk, 20-20 faint, 22-22 frame, 24-31 faint
+    |     n3        1    - │ detail: s: new leader
       3-3 faint, 4-4 focus, 15-15 at-risk, 20-20 faint, 22-22 frame, 24-31 faint
     |                      │
       22-22 frame
@@ -60,22 +60,22 @@
 
           ALL SERVICES UP   1 requirement is missed.
 
-                    ╭──────── eu ─────────╮ ╭ us ─╮
-                   >eu-1    eu-2    eu-3    us-1    Quorum         If eu-1 fails
-         orders (3) ★       ● n4,n5 ● n6    ·       3 up, needs 2  → no spare
-         carts !    ★ ● ●   ·       ·       ·       3 up, needs 2  → down, may lose all
-         archive    ·       ·       ★ n6    ○ ◇     primary up     ok
-         would stop 1       0       1       0       services if that AZ fails
-         may lose   1       0       1       0
-         shared     feed-7 (power) would stop 2
+                     ╭───── eu ──────╮ ╭us─╮
+                    >eu-1  eu-2  eu-3  us-1  Up Need If eu-1 fails
+         orders (3)  ★     ●     ●     ·     3→2  2  → no spare
+         carts !     ★ ● ● ·     ·     ·     3→0  2  → down        → may lose all
+         archive     ·     ·     ★     ○ ◇   1/1  1  ok
+         would stop  1     0     1     0     services if that AZ fails
+         may lose    1     0     1     0
+         shared      feed-7 (power) would stop 2
          ★ leader  ● replica  ○ learner  ◇ backup  (3) = 3 shards  ! weak spot
 
          ─ If eu-1 fails ──────────────────────────────────────────────────────────────
          may lose:   carts (all data)
          would stop: carts
          why:        carts: down (0 up, needs 2)
+         pauses:     orders: 7 s
          weak spot:  carts must survive any one AZ, but all 3 replicas are in eu-1
-
 
 
          ─ Nothing real is touched. The file has 2 scenarios: press o. ────────────────
@@ -88,10 +88,10 @@
           OUTAGE   carts stops and may lose all data.  eu-1 failed.
 
                      +------------------- eu -------------------+ +---- us ----+
-                    >eu-1 X<        eu-2           eu-3           us-1           Quorum         Now             Data
-         orders (3)  X 3 nodes      R n4,n5        R n6           .              2 up, needs 2  no spare        safe
-         carts !     X n1 X n2 X n3 .              .              .              0 up, needs 2  DOWN            may lose all
-         archive     .              .              L n6           S n7 B n8      primary up     ok              safe
+                    >eu-1 X<        eu-2           eu-3           us-1            Up Need  Now            Data
+         orders (3)  X 3 nodes      R n4,n5        R n6           .              2/3   2   no spare       safe
+         carts !     X n1 X n2 X n3 .              .              .              0/3   2   DOWN           may lose all
+         archive     .              .              L n6           S n7 B n8      1/1   1   ok             safe
          also stop                  1              2              0              services if that AZ also fails
          may lose                   0              1              0
          shared      feed-7 (power) would stop 1 more
@@ -246,20 +246,20 @@
 
           NO SPARE   2 of 6 services have no spare.  n11 failed.
 
-         If killed  Stop Lose │ Service             Quorum                           Now                Data
-         ▾ az-1        1   1* │ alone !             ★          1 up, needs 1         ok
-          ▾ rack-1     1   1* │ one-rack            ✕ ● ●      2 up, needs 2         no spare           new leader
-        >    n11    DEAD      │ three-zones         ✕ ● ●      2 up, needs 2         no spare           new leader
-             n12       1    - │ five-two-two-one    ✕ ● ● ● ●  4 up, needs 3         degraded           new leader
-             n13       1    - │ five-on-a-feed      ✕ ● ● ● ●  4 up, needs 3         degraded           new leader
-          ▾ rack-2     -    - │ website             ● ●        2 of 2 up             ok
+         If killed  Stop Lose │ Service                       Up  Need  Now            Data                 Detail
+         ▾ az-1        1   1* │ alone !            ★          1/1   1   ok
+          ▾ rack-1     1   1* │ one-rack           ✕ ● ●      2/3   2   no spare                            new leader
+        >    n11    DEAD      │ three-zones        ✕ ● ●      2/3   2   no spare                            new leader
+             n12       1    - │ five-two-two-one   ✕ ● ● ● ●  4/5   3   degraded                            new leader
+             n13       1    - │ five-on-a-feed     ✕ ● ● ● ●  4/5   3   degraded                            new leader
+          ▾ rack-2     -    - │ website            ● ●        2/2   1   ok
              n14       -    - │
           ▾ rack-3     -    - │ ★ leader  ● replica  ✕ dead  Stop, Lose = how many services  * may lose all  ! weak spot
-             n15       -    - │
-         ▾ az-2        4    - ├── Now ─────────────────────────────────────────────────────────────────────────────────────────
-          ▾ rack-4     2    - │ services: all are up
-             n21       2    - │ pauses:   one-rack, three-zones and 2 more: 2 s
-          ▾ rack-5     -    - │           website: 2 s, because of three-zones
+             n15       -    - ├── Now ─────────────────────────────────────────────────────────────────────────────────────────
+         ▾ az-2        4    - │ services: all are up
+          ▾ rack-4     2    - │ pauses:   one-rack, three-zones and 2 more: 2 s
+             n21       2    - │           website: 2 s, because of three-zones
+          ▾ rack-5     -    - │
              n22       -    - │
           ▾ rack-6     -    - │
              n23       -    - │
@@ -312,26 +312,26 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         If killed  Stop Lose │ Service          Quorum            If az-1 fails
-        >▾ az-1        1   1* │ alone !          ★     needs 1     ok
-          ▾ rack-1     1   1* │ one-rack         ★●●   needs 2     → down, may lose all
-             n11       -    - │ three-zones      ★●●   needs 2     → no spare
-             n12       -    - │ five-two-two-one ★●●●● needs 3     → no spare
-             n13       -    - │ five-on-a-feed   ★●●●● needs 3     → no spare
-          ▾ rack-2     -    - │ website          ●●    2 of 2 up   → no spare
-             n14       -    - │ ★ leader  ● in az-1  Stop, Lose = how many services
-          ▾ rack-3     -    - │ * may lose all  ! weak spot
-             n15       -    - ├── If az-1 fails ───────────────── press 3 for details ─
-         ▸ az-2        -    - │ may lose: data of one-rack, only if az-1 never returns
-         ▾ az-3        1   1* │ why:      one-rack: all 3 of its replicas are in az-1
-          ▾ rack-7     1   1* │ pauses:   three-zones and 2 more: 2 s
-             n31       1   1* │           website: 2 s, because of three-zones
-          ▸ rack-8     -    - │ also:     the file requires nothing of one-rack
+         If killed  Stop Lose │ Service          Up Need If az-1 fails
+        >▾ az-1        1   1* │ alone !          1/1  1  ok
+          ▾ rack-1     1   1* │ one-rack         3→0  2  → down      → may lose all
+             n11       -    - │ three-zones      3→2  2  → no spare
+             n12       -    - │ five-two-two-one 5→3  3  → no spare
+             n13       -    - │ five-on-a-feed   5→3  3  → no spare
+          ▾ rack-2     -    - │ website          2→1  1  → no spare
+             n14       -    - │ * may lose all  ! weak spot
+          ▾ rack-3     -    - ├── If az-1 fails ───────────────── press 3 for details ─
+             n15       -    - │ why:    one-rack: all 3 of its replicas are in az-1
+         ▸ az-2        -    - │ pauses: three-zones and 2 more: 2 s
+         ▾ az-3        1   1* │         website: 2 s, because of three-zones
+          ▾ rack-7     1   1* │ terms:  'may lose' means lost if az-1 never returns
+             n31       1   1* │ also:   the file requires nothing of one-rack
+          ▸ rack-8     -    - │
          Shared               │
            feed        1    - │
          az › rack › node     │
          no column 'cost': latency, odds, traffic, or none
-         ↑↓ choose   K kill az-1   → services   Enter zoom in   ? help   q quit
+         ↑↓ choose   K kill az-1   X isolate   → services   Tab view   ? help   q quit
     # the system chooses the machines of each shard, so the traffic between them is unknown
     - run: render chosen.yaml --keys "2:columns traffic<Enter>"
       exit: 0
@@ -385,7 +385,7 @@
                         would lose 1 s
          would stop     0               0               0               0
          shared        >feed-7 (power) would stop 2   feed-8 (power)   feed-9 (power)
-         ─ If this AZ fails ──────────────────────── 1 more line: press 3 for details ─
+         ─ If this AZ fails ───────────────────────────── 3 more: press 3 for details ─
          If feed-7 fails, 2 services would stop partly; carts may lose data.
          may lose:   carts (writes)
          would stop: orders, carts
@@ -412,7 +412,7 @@
          would stop            3                0                services if that region fails
          may lose data         4                0
          shared               >feed-7 (power) would stop 2   feed-8 (power)   feed-9 (power)
-         ─ If this region fails ──────────────────────────────────────────────────────────── 1 more line: press 3 for details ─
+         ─ If this region fails ───────────────────────────────────────────────────────────────── 3 more: press 3 for details ─
          If feed-7 fails, 2 services would stop partly; carts may lose data.
          may lose:   carts (writes)
          would stop: orders, carts
@@ -436,7 +436,7 @@
          carts (3)      PARTLY DOWN     PARTLY DOWN     PARTLY DOWN     PARTLY DOWN
 
          billing        → no spare      ok              ok              ok
-                        pauses 2 min …
+                        pauses 2 min 3…
          also stop      1               1               1               0
          shared        >feed-7 (power)  DEAD    +2 more
          ─ If this AZ also fails: writes ──────────────────────────────────────────────
@@ -462,7 +462,7 @@
          - If this region fails -------------------------------------------------------
          If us-east-1 fails, shop-db would lose data.
          would lose: shop-db (up to 1 s)
-
+         pauses:     2 min 30 s
 
 
 
@@ -544,24 +544,24 @@
 
           OUTAGE   2 of 3 services stop (1 partly); 2 may lose data.  eu-west-a failed.
 
-         If killed    Stop Lose │ Service     Quorum          Now         Data
-         ▾ eu-west      +1   2* │ ledger (3)! ✕✕● needs 2   PARTLY DOWN, may lose writes
-        > ▾ eu-west-a DEAD      │ events (2)  ✕★● needs 2     no spare
-           ▾ rack-1   DEAD      │ archive     ✕ ○ no primary  DOWN, may lose writes
-              a1      DEAD      │ ★ leader  ○ learner  ✕ dead  (3) worst of 3 shards
-              a2      DEAD      │ * may lose all  ! weak spot
-           ▸ rack-2   DEAD      ├── Now ───────────────────────── press 3 for details ─
-          ▾ eu-west-b   +1    1 │ may lose: data of ledger and archive, only if
-           ▸ rack-3     +1    1 │             eu-west-a never returns
-          ▾ eu-west-c   +1    - │ why:      ledger (1 of 3 shards): 2 of its 3 replicas
-           ▸ rack-4     +1    - │             were in eu-west-a, and it needs 2
-         ▾ us-east       -   1* │           archive: its primary was in eu-west-a, and
-          ▾ us-east-a    -   1* │             nothing takes over
-           ▸ rack-5      -   1* │ way out:  bring back eu-west-a
-         Shared                 │           or press W for a plan with 2 steps
-           feed-9       +1    1 │ pauses:   events: 9 s; ledger, 2 of 3 shards: 2 s
-           kernel-6.1   +1   1* │ detail:   ledger: 1 of 3 shards stops
-         region›az›rack›node    │
+         If killed    Stop Lose │ Service      Up Need Now           Data
+         ▾ eu-west      +1   2* │ ledger (3) ! 1/3  2  PARTLY DOWN   may lose writes
+        > ▾ eu-west-a DEAD      │ events (2)   2/3  2  no spare
+           ▾ rack-1   DEAD      │ archive      0/1  1  DOWN          may lose writes
+              a1      DEAD      │ (3) worst of 3 shards  * may lose all  ! weak spot
+              a2      DEAD      ├── Now ───────────────────────── press 3 for details ─
+           ▸ rack-2   DEAD      │ why:     ledger (1 of 3 shards): 2 of its 3 replicas
+          ▾ eu-west-b   +1    1 │            were in eu-west-a, and it needs 2
+           ▸ rack-3     +1    1 │          archive: its primary was in eu-west-a, and
+          ▾ eu-west-c   +1    - │            nothing takes over
+           ▸ rack-4     +1    - │ way out: bring back eu-west-a
+         ▾ us-east       -   1* │          or press W for a plan with 2 steps
+          ▾ us-east-a    -   1* │ shards:  ledger may lose acknowledged writes in
+           ▸ rack-5      -   1* │            ledger-2
+         Shared                 │ pauses:  events: 9 s; ledger, 2 of 3 shards: 2 s
+           feed-9       +1    1 │ terms:   'may lose' means lost if eu-west-a never
+           kernel-6.1   +1   1* │            returns
+         region›az›rack›node    │ detail:  ledger: 1 of 3 shards stops
          ─ start › kill eu-west-a ─────────────────────────────────────────────────────
          K heal eu-west-a   W recover   u undo   → services   Tab view   ? help   q quit
     - run: render --panel map --size 120x40 --keys ':kill eu-west-a<Enter>' input.yaml
@@ -571,40 +571,40 @@
 
           OUTAGE   2 of 3 services stop (1 partly); 2 may lose data.  eu-west-a failed.
 
-         If killed     Stop Lose │ Service      Quorum                     Now           Data              Detail
-         ▾ eu-west       +1   2* │ ledger (3) ! ✕ ✕ ● 1 up, needs 2        PARTLY DOWN   may lose writes   1 of 3 shards stops
-        >  ▾ eu-west-a DEAD      │ events (2)   ✕ ★ ● 2 in sync, needs 2   no spare                        worst is events-0
-             ▾ rack-1  DEAD      │ archive      ✕  ○  no primary           DOWN          may lose writes
-                 a1    DEAD      │
-                 a2    DEAD      │ ★ leader  ● replica  ○ learner  ✕ dead  (3) worst of 3 shards  Stop, Lose = how many services
-             ▾ rack-2  DEAD      │ * may lose all  ! weak spot
-                 a3    DEAD      ├── Now ──────────────────────────────────────────────────────────────── press 3 for details ─
-           ▾ eu-west-b   +1    1 │ may lose: data of ledger and archive, only if eu-west-a never returns
-             ▾ rack-3    +1    1 │ why:      ledger (1 of 3 shards): 2 of its 3 replicas were in eu-west-a, and it needs 2
-                 b1      +1    1 │           archive: its primary was in eu-west-a, and nothing takes over
-                 b2      +1    - │ way out:  bring back eu-west-a
-           ▾ eu-west-c   +1    - │           or press W for a plan with 2 steps
-             ▾ rack-4    +1    - │ shards:   ledger may lose acknowledged writes in ledger-2
-                 c1      +1    - │ pauses:   events: 9 s; ledger, 2 of 3 shards: 2 s
-                 c2      +1    - │
-         ▾ us-east        -   1* │
-           ▾ us-east-a    -   1* │
-             ▾ rack-5     -   1* │
-                 d1       -   1* │
-         Shared                  │
-           feed-9        +1    1 │
-           kernel-6.1    +1   1* │
-                                 │
-                                 │
-                                 │
-                                 │
-                                 │
-                                 │
-                                 │
-                                 │
-                                 │
-                                 │
-         region›az›rack›node     │
+         If killed    Stop Lose │ Service             Up  Need  Now                Data                 Detail
+         ▾ eu-west      +1   2* │ ledger (3) ! ✕ ✕ ●  1/3   2   PARTLY DOWN        may lose writes      1 of 3 shards stops
+        > ▾ eu-west-a DEAD      │ events (2)   ✕ ★ ●  2/3   2   no spare                                2 in sync
+           ▾ rack-1   DEAD      │ archive      ✕  ○   0/1   1   DOWN               may lose writes      no primary
+              a1      DEAD      │
+              a2      DEAD      │ ★ leader  ● replica  ○ learner  ✕ dead  (3) worst of 3 shards  * may lose all  ! weak spot
+           ▾ rack-2   DEAD      ├── Now ───────────────────────────────────────────────────────────────── press 3 for details ─
+              a3      DEAD      │ why:     ledger (1 of 3 shards): 2 of its 3 replicas were in eu-west-a, and it needs 2
+          ▾ eu-west-b   +1    1 │          archive: its primary was in eu-west-a, and nothing takes over
+           ▾ rack-3     +1    1 │ way out: bring back eu-west-a
+              b1        +1    1 │          or press W for a plan with 2 steps
+              b2        +1    - │ shards:  ledger may lose acknowledged writes in ledger-2
+          ▾ eu-west-c   +1    - │ pauses:  events: 9 s; ledger, 2 of 3 shards: 2 s
+           ▾ rack-4     +1    - │ terms:   'may lose' means lost if eu-west-a never returns
+              c1        +1    - │
+              c2        +1    - │
+         ▾ us-east       -   1* │
+          ▾ us-east-a    -   1* │
+           ▾ rack-5      -   1* │
+              d1         -   1* │
+         Shared                 │
+           feed-9       +1    1 │
+           kernel-6.1   +1   1* │
+                                │
+                                │
+                                │
+                                │
+                                │
+                                │
+                                │
+                                │
+                                │
+                                │
+         region›az›rack›node    │
          ─ start › kill eu-west-a ─────────────────────────────────────────────────────────────────────────────────────────────
          ↑↓ choose   K heal eu-west-a   W recover   u undo   → services   Enter zoom in   Tab next view   ? help   q quit
     - run: render --panel map --size 200x60 --keys ':kill eu-west-a<Enter>' input.yaml
@@ -614,21 +614,21 @@
 
           OUTAGE   2 of 3 services stop (1 partly); 2 may lose data.  eu-west-a failed.
 
-         If killed      Level     Stop Lose │ Service       Quorum                                  Now                Data                         Detail
-         ▾ eu-west      region      +1   2* │ ledger (3) !  ✕ a1  ✕ a3  ● b1  1 up, needs 2         PARTLY DOWN        may lose writes              1 of 3 shards stops, worst is ledger-2
-        >  ▾ eu-west-a  az        DEAD      │ events (2)    ✕ a3  ★ b2  ● c1  2 in sync, needs 2    no spare                                        worst is events-0
-             ▾ rack-1   rack      DEAD      │ archive       ✕ a2  ○ d1        no primary            DOWN               may lose writes
+         If killed      Level     Stop Lose │ Service                        Up  Need  Now                Data                          Detail
+         ▾ eu-west      region      +1   2* │ ledger (3) ! ✕ a1  ✕ a3  ● b1  1/3   2   PARTLY DOWN        may lose writes               1 of 3 shards stops
+        >  ▾ eu-west-a  az        DEAD      │ events (2)   ✕ a3  ★ b2  ● c1  2/3   2   no spare                                         2 in sync, worst is events-0
+             ▾ rack-1   rack      DEAD      │ archive      ✕ a2  ○ d1        0/1   1   DOWN               may lose writes               no primary
                  a1     node      DEAD      │
                  a2     node      DEAD      │ ★ leader  ● replica  ○ learner  ✕ dead  (3) worst of 3 shards  Stop, Lose = how many services  * may lose all  ! weak spot
-             ▾ rack-2   rack      DEAD      │
-                 a3     node      DEAD      ├── Now ───────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────── press 3 for details ─
-           ▾ eu-west-b  az          +1    1 │ may lose: data of ledger and archive, only if eu-west-a never returns
-             ▾ rack-3   rack        +1    1 │ why:      ledger (1 of 3 shards): 2 of its 3 replicas were in eu-west-a, and it needs 2
-                 b1     node        +1    1 │           archive: its primary was in eu-west-a, and nothing takes over
-                 b2     node        +1    - │ way out:  bring back eu-west-a
-           ▾ eu-west-c  az          +1    - │           or press W for a plan with 2 steps
-             ▾ rack-4   rack        +1    - │ shards:   ledger may lose acknowledged writes in ledger-2
-                 c1     node        +1    - │ pauses:   events: 9 s; ledger, 2 of 3 shards: 2 s
+             ▾ rack-2   rack      DEAD      ├── Now ───────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────── press 3 for details ─
+                 a3     node      DEAD      │ why:     ledger (1 of 3 shards): 2 of its 3 replicas were in eu-west-a, and it needs 2
+           ▾ eu-west-b  az          +1    1 │          archive: its primary was in eu-west-a, and nothing takes over
+             ▾ rack-3   rack        +1    1 │ way out: bring back eu-west-a
+                 b1     node        +1    1 │          or press W for a plan with 2 steps
+                 b2     node        +1    - │ shards:  ledger may lose acknowledged writes in ledger-2
+           ▾ eu-west-c  az          +1    - │ pauses:  events: 9 s; ledger, 2 of 3 shards: 2 s
+             ▾ rack-4   rack        +1    - │ terms:   'may lose' means lost if eu-west-a never returns
+                 c1     node        +1    - │
                  c2     node        +1    - │
          ▾ us-east      region       -   1* │
            ▾ us-east-a  az           -   1* │
@@ -720,14 +720,13 @@
 
           OUTAGE   secrets stops.
 
-         If killed  Stop Lose │ Service  Quorum            Now         Data
-        >▾ a           -    - │ secrets  ⊖⊖⊖ 0 up, needs 2 DOWN
-             n1        -    - │ shop     ●●● 3 up, needs 2 ok
+         If killed  Stop Lose │ Service       Up Need Now           Data
+        >▾ a           -    - │ secrets   ⊖⊖⊖ 0/3  2  DOWN
+             n1        -    - │ shop      ●●● 3/3  2  ok
          ▾ b           -    - │
              n2        -    - │ ● replica  ⊖ not serving  ● in a
-         ▾ c           -    - │ Stop, Lose = how many services
-             n3        -    - ├── Now ─────────────────────────── press 3 for details ─
-                              │ why:     secrets: 3 replicas are back, but sealed, and
+         ▾ c           -    - ├── Now ─────────────────────────── press 3 for details ─
+             n3        -    - │ why:     secrets: 3 replicas are back, but sealed, and
                               │            have no vote
                               │ status:  secrets has sealed replicas: press T to unseal
                               │            them
@@ -737,9 +736,10 @@
                               │
                               │
                               │
+                              │
          az › node            │
          ─ start › kill n1 n2 n3 › heal ───────────────────────────────────────────────
-         K kill a   W recover   u undo   A start it   → services   ? help   q quit
+         K kill a   X isolate   W recover   u undo   A start it   ? help   q quit
     - run: render --panel shards input.yaml --keys ':kill n1 n2 n3 then heal<Enter>'
       exit: 0
       stdout: |2

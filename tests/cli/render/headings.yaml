@@ -22,9 +22,9 @@
             us-east-1: [us-east-1a, us-east-1b]
           services:
             locks: {system: etcd, replicas: [eu-west-1a, eu-central-2a, us-east-1a]}
-      run: render a.yaml --panel replicas --size 80x24
-      text: ['east-1 +\S*west-2 +ap-s\S+ .*Quorum']
+      run: render a.yaml --panel replicas --size 88x24
+      text: ['east-1 +\S*west-2 +ap-s\S+ .*Need']
     - run: render b.yaml --panel replicas --size 80x24
-      text: ['west-1 +\S*central-2 +us\S+1 .*Quorum']
-    - run: render a.yaml --panel replicas --size 80x24 --ascii
-      text: ['east-1<? *\S*west-2 +ap\S+ .*Quorum']
+      text: ['west-1 +\S*central-2 +us\S+1 .*Need']
+    - run: render a.yaml --panel replicas --size 88x24 --ascii
+      text: ['east-1<? *\S*west-2 +ap\S+ .*Need']

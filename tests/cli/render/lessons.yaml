@@ -10,11 +10,11 @@
 
 
 
-                    zone-a         zone-b         zone-c   Quorum
-         small-db   ★ a1 ● a2      ● b1           ·        3 up, needs 2
-         large-db   ★ a1 ● a2 ● a3 ● b1 ● b2      ·        5 up, needs 3
-         even-db    ★ a1 ● a2 ● a3 ● b1 ● b2 ● b3 ·        6 up, needs 4
-         witness-db ★ a1 ● a2      ● b1 ● b2      ▲ c1     5 up, needs 3
+                     zone-a          zone-b          zone-c    Up Need
+         small-db    ★ a1 ● a2       ● b1            ·         3/3  2
+         large-db    ★ a1 ● a2 ● a3  ● b1 ● b2       ·         5/5  3
+         even-db     ★ a1 ● a2 ● a3  ● b1 ● b2 ● b3  ·         6/6  4
+         witness-db  ★ a1 ● a2       ● b1 ● b2       ▲ c1      5/5  3
          ★ leader  ● replica  ▲ witness
 
          zone-a fails. Does each service run?
@@ -37,11 +37,11 @@
          them, and that zone must not fail. With an even split, neither may.
 
 
-                    zone-a ✕       zone-b         zone-c Quorum        Now
-         small-db   ✕ a1 ✕ a2      ● b1           ·      needs 2   DOWN, may lose writes
-         large-db   ✕ a1 ✕ a2 ✕ a3 ● b1 ● b2      ·      needs 3   DOWN, may lose writes
-         even-db    ✕ a1 ✕ a2 ✕ a3 ● b1 ● b2 ● b3 ·      3 up, needs 4 DOWN
-         witness-db ✕ a1 ✕ a2      ★ b1 ● b2      ▲ c1   3 up, needs 3 no spare
+                     zone-a ✕  zone-b    zone-c    Up Need Now         Data
+         small-db    ✕ ✕       ●         ·         1/3  2  DOWN        may lose writes
+         large-db    ✕ ✕ ✕     ● ●       ·         2/5  3  DOWN        may lose writes
+         even-db     ✕ ✕ ✕     ● ● ●     ·         3/6  4  DOWN        safe
+         witness-db  ✕ ✕       ★ ●       ▲         3/5  3  no spare    safe
          ★ leader  ● replica  ▲ witness  ✕ dead
 
          Runs  small-db: no (right)  large-db: no (0 of 15 said so)
@@ -66,18 +66,18 @@
 
 
 
-                         room-a            room-b            room-c            Quorum                 Now                  Data
+                         room-a            room-b            room-c             Up  Need  Now                Data                          Detail
 
                          ╭─────────╮       ╭─────────╮       ╭─────────╮
                          │         │       │         │       │         │
-             mail        │  ✕ a1   │       │  ✕ b1   │       │  ● c1   │       1 up, needs 2          DOWN                 may lose writes
+             mail        │  ✕ a1   │       │  ✕ b1   │       │  ● c1   │        1/3   2   DOWN               may lose writes
                          │  dead   │       │  dead   │       │ replica │
                          │         │       │         │       │         │
                          ╰─────────╯       ╰─────────╯       ╰─────────╯
 
                          ╭─────────╮       ╔═════════╗       ╭─────────╮
                          │         │       ║         ║       │         │
-             chat        │  ✕ a1   │       ║  ★ b2   ║       │  ● c1   │       2 up, needs 2          no spare             safe
+             chat        │  ✕ a1   │       ║  ★ b2   ║       │  ● c1   │        2/3   2   no spare           safe
                          │  dead   │       ║ LEADER  ║       │ replica │
                          │         │       ║         ║       │         │
                          ╰─────────╯       ╚═════════╝       ╰─────────╯
@@ -111,7 +111,7 @@
       stdout: |2
          Drained, and then unlucky      1 of 3
          large-db    L    R    R    R    R
-          5 up, needs 3
+          5/5 need 3
           #12 confirmed
          L leader  R replica  #N last write
          r1 is shut down. Can each service lose
@@ -128,14 +128,14 @@
 
           ALL SERVICES UP
 
-         Domain                | Service     Quorum           Now         Data
-         - eu                  | orders (3)  LRR  needs 2     ok
-        > - eu-1               | carts       LRR  needs 2     ok
-           - dc-a              | archive     L SB primary up  ok
-            - rack-1           | L leader  R replica  S learner  B backup
-               n1              | (3) worst of 3 shards  R in eu-1
-               n2              +-- Now ------------------------------------------------
-            + rack-2           | services: all are up
+         Domain                | Service      Up Need  Now          Data
+         - eu                  | orders (3)  3/3   2   ok
+        > - eu-1               | carts       3/3   2   ok
+           - dc-a              | archive     1/1   1   ok
+            - rack-1           | (3) worst of 3 shards
+               n1              +-- Now ------------------------------------------------
+               n2              | services: all are up
+            + rack-2           |
           + eu-2               |
           - eu-3               |
            - dc-c              |
@@ -147,20 +147,20 @@
            feed-7              |
          Quiz mode: forecasts are hidden, and you say first what will happen. p ends
          it.
-         arrows choose   K kill eu-1   -> services   Enter zoom in   ? help   q quit
+         arrows choose   K kill eu-1   X isolate   -> services   ? help   q quit
     - run: render ../shop/input.yaml --panel map --ascii --keys pK
       exit: 0
       stdout: |2
          What do you expect?
 
-         region     +---------- eu -----------+ +- us --+
-         az         eu-1           eu-2    eu-3 us-1      Quorum
+         region      +----------- eu ------------+ +- us --+
+         az          eu-1           eu-2    eu-3   us-1      Up Need
 
-         orders (3) L 3 nodes      R n4,n5 R n6 .         3 up, needs 2
+         orders (3)  L 3 nodes      R n4,n5 R n6   .         3/3  2
 
-         carts      L n1 R n2 R n3 .       .    .         3 up, needs 2
+         carts       L n1 R n2 R n3 .       .      .         3/3  2
 
-         archive    .              .       L n6 S n7 B n8 primary up
+         archive     .              .       L n6   S n7 B n8 1/1  1
 
          L leader  R replica  S learner  B backup  (3) = 3 shards
 
@@ -185,13 +185,13 @@
          two and one. east-heavy-db also has five, but three are in the east, where its
          users are. The whole east fails.
 
-                       east            west       north    Quorum
+                        east           west      north Up Need
 
-         small-db      ★ e1            ● w1       ● n1     3 up, needs 2
+         small-db       ★ e1           ● w1      ● n1  3/3  2
 
-         balanced-db   ★ e1 ● e2       ● w1 ● w2  ● n1     5 up, needs 3
+         balanced-db    ★ e1 ● e2      ● w1 ● w2 ● n1  5/5  3
 
-         east-heavy-db ★ e1 ● e2 ● e3  ● w1       ● n1     5 up, needs 3
+         east-heavy-db  ★ e1 ● e2 ● e3 ● w1      ● n1  5/5  3
 
          ★ leader  ● replica
 
@@ -212,13 +212,13 @@
          it. The number of votes was right, but the places were not.
 
 
-                       east X         west      north Quorum        Now
+                        east X         west      north Up Need Now       Data
 
-         small-db      X e1           L w1      R n1  2 up, needs 2 no spare
+         small-db       X e1           L w1      R n1  2/3  2  no spare  safe
 
-         balanced-db   X e1 X e2      L w1 R w2 R n1  3 up, needs 3 no spare
+         balanced-db    X e1 X e2      L w1 R w2 R n1  3/5  3  no spare  safe
 
-         east-heavy-db X e1 X e2 X e3 R w1      R n1  needs 3      DOWN, may lose writes
+         east-heavy-db  X e1 X e2 X e3 R w1      R n1  2/5  3  DOWN      may lose writes
 
          L leader  R replica  X dead
 
@@ -243,7 +243,7 @@
 
              why:      east-heavy-db  may lose acknowledged writes that hadn't reached w1 and n1, usually few
              way out:  east-heavy-db  bring back east
-                                      or force a quorum on w1 and n1, if possible (loses what survivors lack)
+                                      or force a quorum on w1 and n1, if possible (loses writes not copied there)
              pauses:   small-db and balanced-db  2 s
 
              Five votes, placed 2+2+1 over three regions, survive a region, or any two machines. Many expect east-heavy-db to be as good as balanced-db, because
@@ -289,7 +289,7 @@
          region      ╭─────── eu ───────╮ ╭us╮
          az          eu-1 ✕ eu-2   eu-3   us-1
          carts       ✕ ✕ ✕  ·      ·      ·
-          0 up, needs 2    DOWN, may lose all
+          0/3 need 2 DOWN, may lose all
          ↓ 2 more
          ✕ dead
          pauses:  orders  7 s
@@ -311,24 +311,24 @@
 
         |
 
-        | region     +---------- eu -----------+ +- us --+
-          1-6 faint, 12-22 frame, 24-25 strong, 27-38 frame, 40-41 frame, 43-44 strong, 46-48 frame
-        | az         eu-1 X         eu-2    eu-3 us-1      Quorum        Now
-          1-2 faint, 12-25 killed, 27-30 strong, 35-38 strong, 40-43 strong, 50-55 faint, 64-66 faint
+        | region      +-------- eu ---------+ + us -+
+          1-6 faint, 13-21 frame, 23-24 strong, 26-35 frame, 37-37 frame, 39-40 strong, 42-43 frame
+        | az          eu-1 X  eu-2    eu-3    us-1    Up Need Now         Data
+          1-2 faint, 13-19 killed, 21-24 strong, 29-32 strong, 37-40 strong, 45-46 faint, 48-51 faint, 53-55 faint, 65-68 faint
         |
-          12-25 killed-body
-        | orders (3) X 3 nodes      R n4,n5 R n6 .         2 up, needs 2 no spare
-          1-6 strong, 7-10 faint, 12-25 killed-body, 27-27 ok, 28-33 faint, 35-36 ok, 37-38 faint, 40-40 frame, 64-71 at-risk
+          13-19 killed-body
+        | orders (3)  X       R       R       .       2/3  2  no spare    safe
+          1-6 strong, 7-10 faint, 13-19 killed-body, 21-21 ok, 29-29 ok, 37-37 frame, 53-60 at-risk, 65-68 faint
         |
-          12-25 killed-body
-        | carts      X n1 X n2 X n3 .       .    .         needs 2     DOWN, may lose all
-          1-5 strong, 12-25 killed-body, 27-27 frame, 35-35 frame, 40-40 frame, 50-56 stops, 62-65 stopped, 66-67 faint, 68-79 loses
+          13-19 killed-body
+        | carts       X X X   .       .       .       0/3  2  DOWN        may lose all
+          1-5 strong, 13-19 killed-body, 21-21 frame, 29-29 frame, 37-37 frame, 45-47 stops, 53-56 stopped, 65-76 loses
         |
-          12-25 killed-body
-        | archive    .              .       L n6 S n7 B n8 primary up    ok
-          1-7 strong, 12-25 killed-body, 27-27 frame, 35-38 badge-ok, 40-41 ok, 42-43 faint, 45-46 ok, 47-48 faint, 64-65 faint
+          13-19 killed-body
+        | archive     .       .       L       S B     1/1  1  ok          safe
+          1-7 strong, 13-19 killed-body, 21-21 frame, 29-29 badge-ok, 37-37 ok, 39-39 ok, 53-54 faint, 65-68 faint
         |
-          12-25 killed-body
+          13-19 killed-body
         | L leader  R replica  S learner  B backup  X dead  (3) = 3 shards
           1-1 ok, 2-8 faint, 11-11 ok, 12-19 faint, 22-22 ok, 23-30 faint, 33-33 ok, 34-40 faint, 43-43 stops, 44-48 faint, 54-64 faint
         |
@@ -356,13 +356,13 @@
 
 
 
-         region        ╭── us-east-1 ──╮ eu-west-1
-         az            1a    1b    1c    1a        Quorum          Now
-         catalogue (4) ◒     ◒     ●     ·         2 up, needs 2   no spare
-         orders (6)    ◒     ◒     ●     ·         needs 2         PARTLY DOWN
-         carts (3)     ◒     ◒     ●     ·         needs 2  PARTLY DOWN, may lose writes
-         billing       ★ a3  ·     ◇ c4  ○ d1      primary up      ok
-         shared        feed-7 (power)  DEAD    feed-8 (power)   feed-9 (power)
+         region         ╭─── us-east-1 ────╮ ╭eu…1╮
+         az             1a     1b     1c     1a     Up Need Now         Data
+         catalogue (4)  ◒      ◒      ●      ·      2/3  2  no spare    safe
+         orders (6)     ◒      ◒      ●      ·      1/3  2  PARTLY DOWN safe
+         carts (3)      ◒      ◒      ●      ·      1/3  2  PARTLY DOWN may lose writes
+         billing        ★      ·      ◇      ○      2/2  1  ok          safe
+         shared         feed-7 (power)  DEAD    feed-8 (power)   feed-9 (power)
          ★ leader  ● replica  ○ standby  ◇ backup  ◒ some are down  (4) = 4 shards
 
          may lose: carts (writes)
@@ -383,7 +383,7 @@
          az         ╭1a─╮ ╭1b─╮ ╭1c─╮ ╭─ 1a ──╮
          rack       1✕ 2  1✕ 2  1✕ 2  d-rack-1
          carts (3)  1✕ 2● 1✕ 2● 1✕ 2● ·
-          needs 2  PARTLY DOWN, may lose 1 shard
+          0/3 need 2 PARTLY DOWN, may lose part
          ↓ 3 more, 2 hurt
          shared     feed-7 (power)  DEAD
          ● replica  ✕ dead  2● = 2 replicas
@@ -399,25 +399,25 @@
          quorum-db confirms one, on e3 and c1. Then the cable is repaired.
 
 
-                     east ⊘          west ⊘          cloud           Quorum
-                     ╔═══════════╗   ╔═══════════╗
-                     ║           ║   ║           ║
-         standby-db  ║ ★ e1 #13a ║   ║ ★ w1 #13b ║   ·               2 primaries
-                     ║  LEADER   ║   ║  LEADER   ║                   #13a, #13b confirmed
-                     ║           ║   ║           ║
-                     ╚═══════════╝   ╚═══════════╝
-                     ╭───────────╮   ╭───────────╮
-                     │           │   │           │
-         mirror-db   │ ⊖ e2 #13  │   │ ⊖ w2 #12  │   ·               1 reachable, needs 2
-                     │unreachable│   │unreachable│                   #13 not confirmed
-                     │           │   │           │
-                     ╰───────────╯   ╰───────────╯
-                     ╔═══════════╗   ╭───────────╮   ╭───────────╮
-                     ║           ║   │           │   │           │
-         quorum-db   ║ ★ e3 #13  ║   │ ⊖ w3 #12  │   │ ● c1 #13  │   2 reachable, needs 2
-                     ║  LEADER   ║   │unreachable│   │  replica  │   #13 confirmed
-                     ║           ║   │           │   │           │
-                     ╚═══════════╝   ╰───────────╯   ╰───────────╯
+                     east ⊘           west ⊘           cloud            Up Need
+                     ╔═══════════╗    ╔═══════════╗
+                     ║           ║    ║           ║
+         standby-db  ║ ★ e1 #13a ║    ║ ★ w1 #13b ║    ·                 -   -
+                     ║  LEADER   ║    ║  LEADER   ║                     #13a, #13b confirmed
+                     ║           ║    ║           ║
+                     ╚═══════════╝    ╚═══════════╝
+                     ╭───────────╮    ╭───────────╮
+                     │           │    │           │
+         mirror-db   │ ⊖ e2 #13  │    │ ⊖ w2 #12  │    ·                1/2  2
+                     │unreachable│    │unreachable│                     #13 not confirmed
+                     │           │    │           │
+                     ╰───────────╯    ╰───────────╯
+                     ╔═══════════╗    ╭───────────╮    ╭───────────╮
+                     ║           ║    │           │    │           │
+         quorum-db   ║ ★ e3 #13  ║    │ ⊖ w3 #12  │    │ ● c1 #13  │    2/3  2
+                     ║  LEADER   ║    │unreachable│    │  replica  │    #13 confirmed
+                     ║           ║    │           │    │           │
+                     ╚═══════════╝    ╰───────────╯    ╰───────────╯
          ★ leader  ● replica  ⊖ gets no writes  ⊘ east is cut from west; cloud reaches both  #N last write
 
          east can reach west again. Is data lost?
@@ -437,10 +437,10 @@
          dead address until their cache expired. Lowering the TTL now doesn't help,
          because the old one is already in the caches.
 
-                     us ✕     europe       Quorum                 Now
-         blog        ✕        ●            1 of 2 up              no spare
-         shop        ✕        ●            1 of 2 up              no spare
-         checkout    ✕        ●            1 of 2 up              no spare
+                     us ✕     europe        Up  Need  Now                Data
+         blog        ✕        ●             1/2   1   no spare           -
+         shop        ✕        ●             1/2   1   no spare           -
+         checkout    ✕        ●             1/2   1   no spare           -
          ● replica  ✕ dead
 
                   FAILURE → down
@@ -467,11 +467,11 @@
          region     ╭──────── usa ─────────╮ ╭eu╮ asia
          zone       ╭─── az-1 ───╮ az-2 az-3 az-4 az-5
          datacenter ╭ dc-1 ─╮ dc-2 dc-3 dc-4 dc-5 dc-6
-         rack       r1   r2   r3   r4   r5   r6   r7   Quorum         Now
-         by-rack    ★ m1 ● m2 ● m3 ·    ·    ·    ·    3 up, needs 2  ok
-         by-dc      ★ m1 ·    ● m3 ● m4 ·    ·    ·    3 up, needs 2  ok
-         by-zone    ★ m1 ·    ·    ● m4 ● m5 ·    ·    3 up, needs 2  ok
-         by-region  ★ m1 ·    ·    ·    ·    ● m6 ● m7 3 up, needs 2  ok
+         rack       r1   r2   r3   r4   r5   r6   r7   Up Need Now       Data
+         by-rack    ★ m1 ● m2 ● m3 ·    ·    ·    ·    3/3  2  ok        safe
+         by-dc      ★ m1 ·    ● m3 ● m4 ·    ·    ·    3/3  2  ok        safe
+         by-zone    ★ m1 ·    ·    ● m4 ● m5 ·    ·    3/3  2  ok        safe
+         by-region  ★ m1 ·    ·    ·    ·    ● m6 ● m7 3/3  2  ok        safe
          ★ leader  ● replica
 
                     Write latency
@@ -491,12 +491,11 @@
 
 
 
-         site       ╭── strasbourg ───╮ roubaix gravelines
-         building   SBG1 SBG2 SBG3 SBG4 RBX1    GRA1       Quorum        Now
-         intranet   ✕    ✕    ·    ·    ·       ·          no primary DOWN, may lose all
-         forum      ·    ✕    ·    ·    ◇       ·                    DOWN, may lose 24 h
-         shop       ·    ✕    ·    ·    ·       ★          primary up no spare, LOST 1 s
-         webs       ●    ·    ●    ●    ·       ·          3 of 3 up     ok
+                     strasbourg   roubaix gravelines Up Need Now         Data
+         intranet    ✕ ✕          ·       ·          0/1  1  DOWN        may lose all
+         forum       ✕            ◇       ·          0/1  1  DOWN        may lose 24 h
+         shop        ✕            ·       ★          1/2  1  no spare    LOST 1 s
+         webs        ● ● ●        ·       ·          3/3  1  ok          -
          ★ leader  ● replica  ◇ backup  ✕ dead
 
          pauses:  shop  90 s
@@ -505,6 +504,7 @@
                          unavailable too
                forum     may lose all writes since the last backup
                shop      lost acknowledged writes that hadn't reached shop-standby yet
+
 
 
 
@@ -523,4 +523,4 @@
       - say: All three replicas are in one rack.
   steps:
     - {run: render FILE --panel lesson --keys t, exit: 0, text: [db would stop and may lose all data]}
-    - {run: render FILE --panel lesson --keys t1, exit: 0, text: ["data of db, only if r1 never"], not_text: [db would stop and may lose all data]}
+    - {run: render FILE --panel lesson --keys t1, exit: 0, text: ["'may lose' means lost if r1 never"], not_text: [db would stop and may lose all data]}

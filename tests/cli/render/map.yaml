@@ -17,24 +17,24 @@
 
           SPLIT BRAIN   mysql accepts writes on several sides and lost data.
 
-         If killed  Stop Lose │ Service       Quorum                      Now
-        >▾ east [1] CUT OFF   │ orchestrator  ⊖┊●●   2 reachable, needs 2 no spare
-          ▸ east-dc    -    1 │ mysql (4)     ★ ○┊★○            SPLIT BRAIN, LOST writes
-         ▾ west [2]    1    1 │
-          ▸ west-dc    1    1 │ ★ leader  ○ standby  ⊖ unreachable  ┊ partition
-         ▸ cloud [2]   1    - │ (4) worst of 4 shards  ● in east
-                              ├── Now ─────────────────────────── press 3 for details ─
-                              │ sides:   [1] east: only mysql accepts writes
-                              │          [2] west and cloud: all services accept writes
-                              │ risk:    mysql: when the partition ends, only one side
-                              │            keeps its writes
-                              │ why:     mysql: mysql-e1 and mysql-w1 both lead
-                              │ way out: end the partition
-                              │ quorum:  mysql: 2 primaries
-                              │ pauses:  orchestrator: 10 s
-                              │ detail:  orchestrator: new leader
-                              │
-         [1] = side 1         │
+         Domain     Side │ Service      Writes   Up Need Now         Data
+        >▾ east     1    │ orchestrator side 2   2/3  2  no spare
+          ▸ east-dc 1    │ mysql (4)    both      -   -  SPLIT BRAIN LOST writes
+         ▾ west     2    │
+          ▸ west-dc 2    │ (4) worst of 4 shards
+         ▸ cloud    2    ├── Now ──────────────────────────────── press 3 for details ─
+                         │ risk:    mysql: when the partition ends, only one side keeps
+                         │            its writes
+                         │ why:     mysql: mysql-e1 and mysql-w1 both lead
+                         │ way out: end the partition
+                         │ sides:   1: east
+                         │          2: west and cloud
+                         │ pauses:  orchestrator: 10 s
+                         │ detail:  orchestrator: new leader
+                         │
+                         │
+                         │
+         coast›site›node │
          ─ start › isolate east ───────────────────────────────────────────────────────
          X reconnect   K kill east   W recover   u undo   → services   ? help   q quit
     - run: render --panel map ../../../topologies/github-2018.yaml --keys X2
@@ -71,17 +71,8 @@
 
           SPLIT BRAIN   mysql accepts writes on several sides and lost data.
 
-         ─ Problems ───────────────────────────────────────────── lines 1 to 17 of 30 ─
-        > lost:        mysql: acknowledged writes; lost all writes since step 1 on the
-                         losing side
-          split brain: mysql, 4 shards: accepts writes on both sides
-          sides:       1: east            clients can write only to mysql
-                       2: west and cloud  clients can write
-          risk:        mysql  when the partition ends, only one side keeps its writes
-          way out:     mysql  end the partition
-          pauses:      orchestrator  10 s
-
-          Quorum       Now          Data         RPO        RTO
+         ─ Problems and details ───────────────────────────────── lines 1 to 17 of 51 ─
+        > Quorum       Now          Data         RPO        RTO
           2 primaries  SPLIT BRAIN  LOST writes  unbounded  0
           mysql-e1  up  leader, in east-dc, accepts writes on side 1
           mysql-e2  up  standby, in east-dc
@@ -89,6 +80,15 @@
           mysql-w2  up  standby, in west-dc, follows side 2
           why:      split brain: the sides of mysql-e1 and mysql-w1 each accept writes
                     when the partition heals, only one side's writes are kept
+                    as seen from mysql-e1, 2 of 4 replicas are up, 2 are unreachable
+                    no new leader can be elected while its dependency orchestrator is
+                    not writable from this side of the partition
+                    lost all writes since step 1 on the losing side
+                    orchestrator: available, but unreachable from this side of the
+                    partition
+          risk:     when the partition ends, only one side keeps its writes
+          way out:  end the partition
+
          ─ start › isolate east ───────────────────────────────────────────────────────
          ↑↓ choose   Esc back   W recover   u undo   w worst failures   ? help   q quit
     - run: render --panel map ../../../topologies/github-2018.yaml --keys X3 --size 40x12
@@ -98,12 +98,12 @@
           SPLIT BRAIN   mysql accepts writes on
          several sides and lost data.
           east is cut off.
-         ─ Problems ────── lines 1 to 5 of 37 ─
-        > lost:        mysql: acknowledged
-                         writes; lost all
-                         writes since step 1 on
-                         the losing side
-          split brain: mysql, 4 shards: accepts
+         ─ Problems and details ───── 72 more ─
+          split brain: if east is isolated,
+          mysql accepts writes on several sides
+          and loses data.
+          Service
+            Quorum
          ─ start › isolate east ───────────────
          X reconnect   Esc back   ? help
     - run: render --panel map ../../../topologies/github-2018.yaml --keys ':kill east<Enter>2g3'
@@ -113,12 +113,8 @@
 
           DATA LOSS   mysql lost data.  east failed.
 
-         ─ Problems ───────────────────────────────────────────── lines 1 to 17 of 22 ─
-        > lost:    mysql: the last 1 s of writes; not yet copied to the other replicas
-          pauses:  mysql         35 s
-                   orchestrator  10 s
-
-          Quorum          Now       Data            RPO  RTO
+         ─ Problems and details ───────────────────────────────── lines 1 to 17 of 41 ─
+        > Quorum          Now       Data            RPO  RTO
           primary up + 1  degraded  LOST up to 1 s  1 s  35 s
           mysql-e1  DEAD  replica, in east, which failed
           mysql-e2  DEAD  standby, in east, which failed
@@ -131,6 +127,10 @@
                    lost acknowledged writes that hadn't reached mysql-w1 yet
           pauses:  35 s
                    detect 10 s + promote 20 s + reroute 5 s
+
+          Next failures that would hurt:
+          site west-dc   down, would lose 1 s, may lose all
+          node mysql-w1  would lose 2 s, pauses 35 s
          ─ start › kill east ──────────────────────────────────────────────────────────
          ↑↓ choose   Esc back   W recover   u undo   w worst failures   ? help   q quit
     - run: render --panel map ../../../topologies/request-chain.yaml --keys ':kill etcd-a etcd-b<Enter>2/application<Enter>3'
@@ -140,24 +140,24 @@
 
           OUTAGE   All 5 services stop; etcd may lose data.  etcd-a and etcd-b failed.
 
-         ─ Problems ───────────────────────────────────────────── lines 1 to 17 of 27 ─
-        > may lose: etcd: acknowledged writes; not yet copied to etcd-c
-          stopped:  etcd: down (1 up, needs 2)
-                    database: waits for etcd
-                    application: waits for database
-                    gateway: waits for application
-                    dns: waits for gateway
-          way out:  etcd  bring back etcd-a or etcd-b
-                          or force a quorum on etcd-c (loses what survivors lack)
-          terms:    'may lose' means lost if what failed never returns
-
-          Quorum     Now                 Data  RPO  RTO
+         ─ Problems and details ───────────────────────────────── lines 1 to 17 of 50 ─
+        > Quorum     Now                 Data  RPO  RTO
           4 of 4 up  WAITS FOR database  -     0    unbounded
           app-a1  up  replica, in zone-a
           app-b1  up  replica, in zone-b
           app-a2  up  replica, in zone-a
           app-b2  up  replica, in zone-b
           why:      its dependency database is not accepting writes
+                    reads continue
+                    etcd: only 1 of the 2 replicas needed to read or write is
+                    available; recent writes may be lost: 2 of the 3 replicas that
+                    acknowledged writes are down
+          way out:  bring back etcd-a or etcd-b
+
+          Next failures that would hurt:
+          region eu-south-1  down
+          needs:      database (read-only without it)
+          needed by:  gateway, dns
          ─ start › kill etcd-a etcd-b ─────────────────────────────────────────────────
          ↑↓ choose   Esc back   W recover   u undo   w worst failures   ? help   q quit
     - run: render --panel map ../../../topologies/tidb-dr-auto-sync.yaml --keys ':cut primary dr<Enter>2'
@@ -199,7 +199,7 @@
          etcd      safe             ok                            3 up, needs 2
          wiki      safe             ok                            primary up
          bank      safe             ok                            3 up, needs 2
-         ─ shop ──────────────────────────────────── lines 1 to 12 of 18: press Enter ─
+         ─ shop ──────────────────────────────────── lines 1 to 12 of 19: press Enter ─
           shop-a  DEAD    replica, in eu-central-1a
           shop-b  behind  replica, in eu-central-1b
           shop-c  DEAD    standby, in eu-central-1c
@@ -209,10 +209,10 @@
                     waiting for an operator
                     may lose all writes since step 1
           way out:  bring back shop-a
-                    or promote shop-b (loses what survivors lack, takes 30 min 50 s)
+                    or promote shop-b (loses writes not copied there, takes 30 min 50
+                    s)
           terms:    'may lose' means lost if what failed never returns
-          try:      press R to bring back what it lacks
-         shop: promote shop-b? writes resume; it loses what survivors lack. y/N
+         shop: promote shop-b? writes resume; it loses writes not copied there. y/N
          ↑↓ choose   R heal what it lacks   A promote shop-b   5 map   ? help   q quit
     # the sides of a split brain in the boxes, and which two domains are cut off from each other
     - run: render --keys '' --size 100x30 ../../../topologies/github-2018.yaml isolate east
@@ -222,20 +222,20 @@
 
           SPLIT BRAIN   mysql accepts writes on several sides and lost data.  east is cut off.
 
-         If killed       Stop Lose │ Service        Quorum                        Now           Data
-        >▾ east [1]      CUT OFF   │ orchestrator   ⊖┊● ●    2 reachable, needs 2 no spare      new leader
-          ▾ east-dc         -    1 │ mysql (4)      ★  ○┊★ ○ 2 primaries          SPLIT BRAIN   LOST writes
-             mysql-e1       -    1 │
-             mysql-e2       -    - │ ★ leader  ● replica  ○ standby  ⊖ unreachable  ┊ partition
-             orch-e1        -    - │ (4) worst of 4 shards  ● in east  Stop, Lose = how many services
-         ▾ west [2]         1    1 ├── Now ────────────────────────────────────────── press 3 for details ─
-          ▾ west-dc         1    1 │ sides:   [1] east: only mysql accepts writes
-             mysql-w1       -    1 │          [2] west and cloud: all services accept writes
-             mysql-w2       -    - │ risk:    mysql: when the partition ends, only one side keeps its
-             orch-w1        1    - │            writes
-         ▾ cloud [2]        1    - │ why:     mysql: mysql-e1 and mysql-w1 both lead
-          ▾ public-cloud    1    - │ way out: end the partition
-             orch-c1        1    - │ pauses:  orchestrator: 10 s
+         Domain          Side      │ Service         Writes    Up  Need  Now            Data
+        >▾ east          1         │ orchestrator    side 2    2/3   2   no spare
+          ▾ east-dc      1         │ mysql (4)       both       -    -   SPLIT BRAIN    LOST writes
+             mysql-e1    1         │
+             mysql-e2    1         │ (4) worst of 4 shards
+             orch-e1     1         ├── Now ────────────────────────────────────────── press 3 for details ─
+         ▾ west          2         │ risk:    mysql: when the partition ends, only one side keeps its
+          ▾ west-dc      2         │            writes
+             mysql-w1    2         │ why:     mysql: mysql-e1 and mysql-w1 both lead
+             mysql-w2    2         │ way out: end the partition
+             orch-w1     2         │ sides:   1: east
+         ▾ cloud         2         │          2: west and cloud
+          ▾ public-cloud 2         │ pauses:  orchestrator: 10 s
+             orch-c1     2         │ detail:  orchestrator: new leader
                                    │
                                    │
                                    │
@@ -245,7 +245,7 @@
                                    │
                                    │
                                    │
-         [1] = side 1              │
+         coast › site › node       │
          ─ start › isolate east ───────────────────────────────────────────────────────────────────────────
          ↑↓ choose   X reconnect   K kill east   W recover   u undo   → services   w worst   ? help   q quit
     - run: render --keys '' --size 100x30 ../../../topologies/github-2018.yaml cut east west and cut east cloud
@@ -255,20 +255,20 @@
 
           SPLIT BRAIN   mysql accepts writes on several sides and lost data.  east is cut from west.
 
-         If killed       Stop Lose │ Service        Quorum                        Now           Data
-        >▾ east [1]      LINK CUT  │ orchestrator   ⊖┊● ●    2 reachable, needs 2 no spare      new leader
-          ▾ east-dc         -    1 │ mysql (4)      ★  ○┊★ ○ 2 primaries          SPLIT BRAIN   LOST writes
-             mysql-e1       -    1 │
-             mysql-e2       -    - │ ★ leader  ● replica  ○ standby  ⊖ unreachable  ┊ partition
-             orch-e1        -    - │ (4) worst of 4 shards  ● in east  Stop, Lose = how many services
-         ▾ west [2]      LINK CUT  ├── Now ────────────────────────────────────────── press 3 for details ─
-          ▾ west-dc         1    1 │ sides:   [1] east: only mysql accepts writes
-             mysql-w1       -    1 │          [2] west and cloud: all services accept writes
-             mysql-w2       -    - │ risk:    mysql: when the partition ends, only one side keeps its
-             orch-w1        1    - │            writes
-         ▾ cloud [2]     LINK CUT  │ why:     mysql: mysql-e1 and mysql-w1 both lead
-          ▾ public-cloud    1    - │ way out: end the partition
-             orch-c1        1    - │ pauses:  orchestrator: 10 s
+         Domain          Side      │ Service         Writes    Up  Need  Now            Data
+        >▾ east          1         │ orchestrator    side 2    2/3   2   no spare
+          ▾ east-dc      1         │ mysql (4)       both       -    -   SPLIT BRAIN    LOST writes
+             mysql-e1    1         │
+             mysql-e2    1         │ (4) worst of 4 shards
+             orch-e1     1         ├── Now ────────────────────────────────────────── press 3 for details ─
+         ▾ west          2         │ risk:    mysql: when the partition ends, only one side keeps its
+          ▾ west-dc      2         │            writes
+             mysql-w1    2         │ why:     mysql: mysql-e1 and mysql-w1 both lead
+             mysql-w2    2         │ way out: end the partition
+             orch-w1     2         │ sides:   1: east
+         ▾ cloud         2         │          2: west and cloud
+          ▾ public-cloud 2         │ pauses:  orchestrator: 10 s
+             orch-c1     2         │ detail:  orchestrator: new leader
                                    │
                                    │
                                    │
@@ -278,7 +278,7 @@
                                    │
                                    │
                                    │
-         [1] = side 1              │
+         coast › site › node       │
          ─ start › cut east west and cut east cloud ───────────────────────────────────────────────────────
          ↑↓ choose   X reconnect   K kill east   W recover   u undo   → services   w worst   ? help   q quit
     # without leaders, both sides accept writes
@@ -288,13 +288,13 @@
          Cassandra, 3 + 3 and 3 + 2 (simulation)                           Map  Replicas  Shards  Timeline
           SPLIT BRAIN   sessions accepts writes on several sides; 2 stop; reports is cut off.
 
-         If killed       Stop Lose │ Service       Quorum                       Now         Data
-        >▾ eu-west [1]   CUT OFF   │ sessions (2)  ●●●┊●●● see details          SPLIT BRAIN conflicts
-          ▸ west-rack-1    +1    - │ accounts      ⊖⊖⊖┊⊖⊖⊖ 3 reachable, needs 4 DOWN
-          ▸ west-rack-2    +1    - │ ledger        ●●●┊⊖⊖⊖ see details          READ-ONLY
-          ▸ west-rack-3    +1    - │ reports       ●●●┊⊖⊖  3 reachable, needs 3 CUT OFF
-         ▸ eu-central [2]   -    1 │ ⊖ unreachable  ┊ partition  (2) worst of 2 shards  ● in eu-west
-         [1] = side 1  dc›rack     │
+         Domain          Side      │ Service         Writes    Up  Need  Now            Data
+        >▾ eu-west       1         │ sessions (2)    part 1,2   -    -   SPLIT BRAIN    conflicts
+          ▸ west-rack-1  1         │ accounts        none      3/6   4   DOWN
+          ▸ west-rack-2  1         │ ledger          none      0/3   2   READ-ONLY
+          ▸ west-rack-3  1         │ reports         side 1    3/5   3   CUT OFF
+         ▸ eu-central    2         │ part = only some writes  (2) worst of 2 shards
+         dc › rack › node          │
          ─ start › isolate eu-west ────────────────────────────────────────────────────────────────────────
          ↑↓ choose   X reconnect   K kill eu-west   W recover   u undo   → services   ? help   q quit
     # a failed network separates the nodes of a zone, so the zone is on no side
@@ -304,10 +304,10 @@
          network.yaml (simulation)                                         Map  Replicas  Shards  Timeline
           SPLIT BRAIN   cache accepts writes on several sides and lost data.  sw (switch) failed.
 
-         If killed  Stop Lose │ Service   Quorum                        Now                Data
-             n2 [2]    -    - │ cache     ★┊★ ○   2 primaries           SPLIT BRAIN        LOST writes
-         ▸ az-2 [3]    -    1 │ ★ leader  ○ standby  ┊ partition  ● in sw  Stop, Lose = how many services
-         ▸ az-3 [3]    -    - │
+         Domain     Side      │ Service   Writes    Up  Need  Now                Data
+             n2     2         │ cache     1,3        -    -   SPLIT BRAIN        LOST writes
+         ▸ az-2     3         │
+         ▸ az-3     3         │
          Shared               │
         >  sw       DEAD      │
          ↑ 2 more  az › node  │
@@ -336,26 +336,26 @@
 
           ALL SERVICES UP   1 requirement is missed.
 
-         If killed     Stop Lose │ Service        Quorum           If feed-7 fails
-         ▾ us-east-1      3   4* │ catalogue (4)  ★●●  needs 2     → no spare
-          ▾ us-east-1a    -    1 │ orders (6) !   ●●★  needs 2     → partly down
-           ▸ dc-a         -    1 │ carts (3)      ●●●     → partly down, may lose writes
-          ▾ us-east-1b    -    - │ billing        ★ ◇○ primary up  ok
-           ▸ dc-b         -    - │ ★ leader  ○ standby  ◇ backup  (4) worst of 4 shards
-          ▾ us-east-1c    -    - │ ● in feed-7  * may lose all  ! weak spot
-           ▸ dc-c         -    - ├── If feed-7 fails ─────────────────── 2 more lines ─
-         ▾ eu-west-1      -    - │ may lose:  data of carts, only if feed-7 never
-          ▾ eu-west-1a    -    - │              returns
-           ▸ dc-d         -    - │ why:       carts (1 of 3 shards), orders (1 of 6
-         Shared                  │              shards): 2 of its 3 replicas are on
-        >  feed-7         2    1 │              feed-7, and it needs 2
-           feed-8         -    1 │ quorum:    carts: 3 up, needs 2
-           feed-9         -    - │ weak spot: orders-2 must survive feed-7 (power), but
-                                 │              2 of its 3 replicas are on feed-7
-                                 │ pauses:    orders, 3 of 6 shards: 9 s
-         region›az›dc›rack›node  │            catalogue: up to 2 s
+         If killed      Stop Lose │ Service      Up Need If feed-7 fails
+         ▾ us-east-1       3   4* │ catalog… (4) 3→2  2  → no spare
+          ▾ us-east-1a     -    1 │ orders (6) ! 3→1  2  → partly down
+           ▸ dc-a          -    1 │ carts (3)    3→1  2  → part down → may lose writes
+          ▾ us-east-1b     -    - │ billing      2/2  1  ok
+           ▸ dc-b          -    - │ (4) worst of 4 shards  * may lose all  ! weak spot
+          ▾ us-east-1c     -    - ├── If feed-7 fails ─────────── press 3 for details ─
+           ▸ dc-c          -    - │ why:       carts (1 of 3 shards), orders (1 of 6
+         ▾ eu-west-1       -    - │              shards): 2 of its 3 replicas are on
+          ▾ eu-west-1a     -    - │              feed-7, and it needs 2
+           ▸ dc-d          -    - │ weak spot: orders-2 must survive feed-7 (power),
+         Shared                   │              but 2 of its 3 replicas are on feed-7
+        >  feed-7          2    1 │ pauses:    orders, 3 of 6 shards: 9 s
+           feed-8          -    1 │            catalogue: up to 2 s
+           feed-9          -    - │ terms:     'may lose' means lost if feed-7 never
+                                  │              returns
+                                  │ detail:    orders: 1 of 6 shards read-only
+         region›az›dc›rack›node   │            carts: partly down, 1 of 3 shards stops
          ─ Nothing real is touched. The file has 3 scenarios: press o. ────────────────
-         ↑↓ choose   K kill feed-7   → services   S fix   / search   ? help   q quit
+         ↑↓ choose   K kill feed-7   X isolate   → services   S fix   ? help   q quit
     - run: render --panel map ../../../topologies/example.yaml kill feed-7 and drain us-east-1c
       exit: 0
       stdout: |2
@@ -363,24 +363,24 @@
 
           OUTAGE   3 of 4 services stop (2 partly); carts may lose data.
 
-         If killed     Stop Lose │ Service        Quorum           Now         Data
-         ▾ us-east-1      +   4* │ catalogue (4)  ✕●□  needs 2     DOWN
-          ▾ us-east-1a    +    2 │ orders (6) !   ✕✕□  needs 2     PARTLY DOWN
-           ▸ dc-a      1 DEAD    │ carts (3)      ✕✕□       PARTLY DOWN, may lose writes
-          ▾ us-east-1b    +    1 │ billing        ★ □○ primary up  degraded
-           ▸ dc-b      1 DEAD    │ ○ standby  □ shut down  ✕ dead  (4) worst of 4 shards
-          ▾ us-east-1c SHUT DOWN │ * may lose all  + more requests fail  ! weak spot
-           ▸ dc-c      SHUT DOWN ├── Now ────────── 2 more lines: press 3 for details ─
-         ▾ eu-west-1      -    - │ may lose: data of carts, only if what failed never
-          ▾ eu-west-1a    -    - │             returns
-           ▸ dc-d         -    - │ why:      carts (1 of 3 shards), orders (1 of 6
-         Shared                  │             shards): all 3 of its replicas were in
-        >  feed-7      DEAD      │             us-east-1c and feed-7
-           feed-8         +    2 │           catalogue: 2 of its 3 replicas were in
-           feed-9         +    1 │             us-east-1c and feed-7, and it needs 2
-                                 │ way out:  bring back feed-7
-                                 │           or press W for a plan with 3 steps
-         region›az›dc›rack›node  │ quorum:   carts: 0 up, needs 2
+         If killed      Stop Lose │ Service      Up Need Now         Data
+         ▾ us-east-1       +   4* │ catalog… (4) 1/3  2  DOWN
+          ▾ us-east-1a     +    2 │ orders (6) ! 0/3  2  PARTLY DOWN
+           ▸ dc-a       1 DEAD    │ carts (3)    0/3  2  PARTLY DOWN may lose writes
+          ▾ us-east-1b     +    1 │ billing      2/2  1  degraded
+           ▸ dc-b       1 DEAD    │ * may lose all  + more requests fail  ! weak spot
+          ▾ us-east-1c  SHUT DOWN ├── Now ─────────────────────── press 3 for details ─
+           ▸ dc-c       SHUT DOWN │ why:     carts (1 of 3 shards) and 1 more: all 3 of
+         ▾ eu-west-1       -    - │            its replicas were in us-east-1c and
+          ▾ eu-west-1a     -    - │            feed-7
+           ▸ dc-d          -    - │          catalogue: 2 of its 3 replicas were in
+         Shared                   │            us-east-1c and feed-7, and it needs 2
+        >  feed-7       DEAD      │ way out: bring back feed-7
+           feed-8          +    2 │          or press W for a plan with 3 steps
+           feed-9          +    1 │ terms:   'may lose' means lost if what failed never
+                                  │            returns
+                                  │ detail:  orders: 1 of 6 shards down, 3 more stop
+         region›az›dc›rack›node   │          carts: 1 of 3 shards stops
          ─ start › kill feed-7 and drain us-east-1c ───────────────────────────────────
          K heal feed-7   W recover   u undo   → services   S fix   ? help   q quit
     - run: render --panel map --ascii ../../../topologies/example.yaml kill feed-7 and isolate us-east-1c
@@ -390,24 +390,24 @@
 
           OUTAGE   3 of 4 services stop (2 partly); carts may lose data.
 
-         If killed     Stop Lose | Service        Quorum                     Now
-         - us-east-1      +   4* | catalogue (4)  X_:_  1 reachable, needs 2 DOWN
-          - us-east-1a[1] +    2 | orders (6) !   XXL   1 in sync, needs 2   PARTLY DOWN
-           + dc-a      1 DEAD    | carts (3)      XXR       PARTLY DOWN, may lose writes
-          - us-east-1b[1] +    1 | billing        L S:_ primary up           degraded
-           + dc-b      1 DEAD    | _ unreachable  X dead  : partition  * may lose all
-          - us-east-1c CUT OFF   | + more requests fail  ! weak spot
-           + dc-c         -    3 +-- Now ---------- 5 more lines: press 3 for details -
-         - eu-west-1 [1]  -    - | sides:    [1] us-east-1a, us-east-1b and eu-west-1:
-          - eu-west-1a    -    - |             only billing; orders and carts (in part)
-           + dc-d         -    - |             accept writes
-         Shared                  |           [2] us-east-1c: no service accepts writes
-        >  feed-7      DEAD      | may lose: only if the failures never end
-           feed-8         +    2 | why:      carts has 1 of 3 replicas left, and needs
-           feed-9         +    1 |             2 to write; and 1 more
-                                 | way out:  bring back feed-7
-                                 | quorum:   carts: 1 reachable, needs 2
-         [1] = side 1  reg.>az>dc| pauses:   orders, 2 of 6 shards: 9 s
+         Domain     Side | Service Writes     Up Need  Now          Data
+         - ..east-1 1,2  | catal.. none      1/3   2   DOWN
+          - us..1a  1    | orders! part 1    1/3   2   PARTLY DOWN
+           + dc-a   1    | carts   part 1    1/3   2   PARTLY DOWN  may lose writes
+          - us..1b  1    | billing side 1    2/2   1   degraded
+           + dc-b   1    | part = only some writes  ! weak spot
+          - us..1c  2    +-- Now ------------------------ 2 more: press 3 for details -
+           + dc-c   2    | why:     carts (1 of 3 shards): it has 1 of 3 replicas left,
+         - ..west-1 1    |            and needs 2 to write
+          - eu..1a  1    |          catalogue: no side of the partition has the 2 votes
+           + dc-d   1    |            that it needs
+         Shared          |          orders (3 of 6 shards): no side of the partition
+        >  feed-7   DEAD |            has the 2 replicas that it needs
+           feed-8        | way out: bring back feed-7
+           feed-9        | sides:   1: us-east-1a, us-east-1b and eu-west-1
+                         |          2: us-east-1c
+                         | pauses:  orders, 2 of 6 shards: 9 s
+         region>az>dc    | terms:   'may lose' means lost if the failures never end
          - start > kill feed-7 and isolate us-east-1c ---------------------------------
          K heal feed-7   W recover   u undo   -> services   S fix   ? help   q quit
     - run: render --panel map --size 160x48 ../../../topologies/cockroachdb-three-regions.yaml
@@ -417,50 +417,50 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         If killed         Stop Lose │ Service        Quorum                                    If us-east1 fails
-        >▾ us-east1           1    1 │ system         ★ ● ● ● ●   5 up, needs 3                 → no spare         pauses 9 s
-          ▾ us-east1-b        -    - │ ledger (3)     ★ ● ● ● ●   5 up, needs 3                 → no spare         pauses 9 s
-             e1               -    - │ catalog (2)    ★ ● ●  ○ ○  3 voters up, needs 2          → down             → may lose writes
-             e2               -    - │
-          ▾ us-east1-c        -    - │ ★ leader  ● replica  ○ learner  (3) worst of 3 shards  ● in us-east1  Stop, Lose = how many services
-             e3               -    - │
-             e4               -    - ├── If us-east1 fails ────────────────────────────────────────────────────────────────────────────────────── press 3 for details ─
-          ▾ us-east1-d        -    - │ may lose: data of catalog, only if us-east1 never returns
-             e5               -    - │ why:      catalog: all 3 of its voters are in us-east1
-             e6               -    - │ pauses:   system: 9 s; ledger: up to 9 s
-         ▾ us-central1        -    - │
-          ▾ us-central1-a     -    - │
-             c1               -    - │
-             c2               -    - │
-          ▾ us-central1-b     -    - │
-             c3               -    - │
-             c4               -    - │
-          ▾ us-central1-c     -    - │
-             c5               -    - │
-             c6               -    - │
-         ▾ us-west1           -    - │
-          ▾ us-west1-a        -    - │
-             w1               -    - │
-             w2               -    - │
-          ▾ us-west1-b        -    - │
-             w3               -    - │
-             w4               -    - │
-          ▾ us-west1-c        -    - │
-             w5               -    - │
-             w6               -    - │
-                                     │
-                                     │
-                                     │
-                                     │
-                                     │
-                                     │
-                                     │
-                                     │
-                                     │
-                                     │
-         region › az › node          │
+         If killed          Stop Lose │ Service                  Up Need If us-east1 fails
+        >▾ us-east1            1    1 │ system        ★ ● ● ● ●  5→3  3  → no spare                        pauses 9 s
+           ▾ us-east1-b        -    - │ ledger (3)    ★ ● ● ● ●  5→3  3  → no spare                        pauses 9 s
+               e1              -    - │ catalog (2)   ★ ● ●  ○ ○ 3→0  2  → down        → may lose writes   0 voters up
+               e2              -    - │
+           ▾ us-east1-c        -    - │ ★ leader  ● replica  ○ learner  (3) worst of 3 shards  ● in us-east1  Stop, Lose = how many services
+               e3              -    - ├── If us-east1 fails ───────────────────────────────────────────────────────────────────────────────────── press 3 for details ─
+               e4              -    - │ why:    catalog: all 3 of its voters are in us-east1
+           ▾ us-east1-d        -    - │ pauses: system: 9 s; ledger: up to 9 s
+               e5              -    - │ terms:  'may lose' means lost if us-east1 never returns
+               e6              -    - │
+         ▾ us-central1         -    - │
+           ▾ us-central1-a     -    - │
+               c1              -    - │
+               c2              -    - │
+           ▾ us-central1-b     -    - │
+               c3              -    - │
+               c4              -    - │
+           ▾ us-central1-c     -    - │
+               c5              -    - │
+               c6              -    - │
+         ▾ us-west1            -    - │
+           ▾ us-west1-a        -    - │
+               w1              -    - │
+               w2              -    - │
+           ▾ us-west1-b        -    - │
+               w3              -    - │
+               w4              -    - │
+           ▾ us-west1-c        -    - │
+               w5              -    - │
+               w6              -    - │
+                                      │
+                                      │
+                                      │
+                                      │
+                                      │
+                                      │
+                                      │
+                                      │
+                                      │
+                                      │
+         region › az › node           │
          ─ Nothing real is touched. The file has 1 scenario: press o. ─────────────────────────────────────────────────────────────────────────────────────────────────
-         ↑↓ choose   K kill us-east1   → services   Enter zoom in   Tab next view   D shut it down   w worst failures   ? help   q quit
+         ↑↓ choose   K kill us-east1   X isolate   → services   Enter zoom in   Tab next view   D shut it down   w worst failures   ? help   q quit
     - run: render --panel map --size 40x12 ../../../topologies/example.yaml
       exit: 0
       stdout: |2
@@ -475,7 +475,7 @@
         >  feed-7           power       2    1
          ↑↓ 4 more  → services
          ─ Nothing real is touched. ───────────
-         K kill feed-7   → services   ? help
+         K kill feed-7   X isolate   ? help
     # the replicas of the group that was looked at
     - run: render --panel shards --keys j5 ../../../topologies/example.yaml kill feed-7
       exit: 0
@@ -484,14 +484,13 @@
 
           OUTAGE   2 of 4 services stop partly; carts may lose data.
 
-         Domain        Replicas  │ Service        Quorum           Now         Data
-          ▾ us-east-1c           │ catalogue (4)  ✕●●  needs 2     no spare
-           ▾ dc-c                │ orders (6) !   ✕✕★  needs 2     PARTLY DOWN
-            ▸ c-rack-1           │ carts (3)      ✕✕●       PARTLY DOWN, may lose writes
-            ▾ c-rack-2           │ billing        ★ ◇○ primary up  ok
-        >      c3      ★         │ ★ leader  ● replica  ○ standby  ◇ backup  ✕ dead
-         ↑↓ 13 more  2✕          │ (4) worst of 4 shards  ● in c3  ! weak spot
-         ─ orders-2 ──────────────────────────────────── lines 1 to 10 of 14: press 3 ─
+         Domain         Replicas  │ Service      Up Need Now         Data
+           ▾ dc-c                 │ catalog… (4) 2/3  2  no spare
+            ▸ c-rack-1            │ orders (6) ! 1/3  2  PARTLY DOWN
+            ▾ c-rack-2            │ carts (3)    1/3  2  PARTLY DOWN may lose writes
+        >      c3       ★         │ billing      2/2  1  ok
+         ↑↓ 14 more  2✕           │ ★ leader  ✕ dead  (4) worst of 4 shards  ! weak spot
+         ─ orders-2 ──────────────────────────────────── lines 1 to 11 of 14: press 3 ─
           Quorum              Now        Data  RPO  RTO
           1 in sync, needs 2  READ-ONLY  safe  0    unbounded
           c3  up    leader, in c-rack-2
@@ -502,6 +501,7 @@
           way out:  bring back feed-7
                     or add a replica on c4
           try:      press R to bring back feed-7
+                    press A to add a replica on c4
          ─ start › kill feed-7 ────────────────────────────────────────────────────────
          K kill c3   W recover   u undo   → services   S fix   ? help   q quit
     # what has no room is counted, and Enter makes some
@@ -512,13 +512,13 @@
 
           NO SPARE   kv has no spare.  rack-39 failed.
 
-         If killed    Stop Lose │ Service Quorum            Now         Data
-             rack-24     -    - │ kv !    ★✕● 2 up, needs 2 no spare
+         If killed    Stop Lose │ Service      Up Need Now           Data
+             rack-24     -    - │ kv !     ★✕● 2/3  2  no spare
              rack-25     -    - │
-             rack-26     -    - │ ★ leader  ● replica  ✕ dead
-             rack-27     -    - │ Stop, Lose = how many services  ! weak spot
-             rack-28     -    - ├── Now ───────────────────────────────────────────────
-             rack-29     -    - │ services: all are up
+             rack-26     -    - │ ★ leader  ● replica  ✕ dead  ! weak spot
+             rack-27     -    - ├── Now ───────────────────────────────────────────────
+             rack-28     -    - │ services: all are up
+             rack-29     -    - │
              rack-30     -    - │
              rack-31     -    - │
              rack-32     -    - │
@@ -566,15 +566,15 @@
          zones.yaml (simulation)                       Map  Replicas  Shards  Timeline
           ALL SERVICES UP
 
-         Domain     Replicas  │ Service  Quorum            If az-1 fails
-        >▾ az-1     ★         │ db       ★●● 3 up, needs 2 → no spare  pauses 2 s
+         Domain     Replicas  │ Service        Up Need If az-1 fails
+        >▾ az-1     ★         │ db       ★ ● ● 3→2  2  → no spare
              a1               │ ★ leader  ● replica  ● in az-1
              a2               │
          ▸ az-2     ●         │
          ▸ az-3     ●         │
          az › node            │
          ─ Nothing real is touched. ───────────────────────────────────────────────────
-         ↑↓ choose   K kill az-1   → services   Enter zoom in   ? help   q quit
+         ↑↓ choose   K kill az-1   X isolate   → services   v replicas   ? help   q quit
 
 - name: screen-network
   why: "a network takes nothing down: its members are cut off by its death"
@@ -586,15 +586,15 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         If killed      Stop Lose │ Service         Quorum                       If edge fails
-         ▾ prineville      -    - │ database        ★ ● ●  3 up, needs 2         ok
-           ▾ prn           -    - │ web             ● ● ●  3 of 3 up             ok
-               db-prn      -    - │ name-servers    ● ● ●  3 of 3 up             → down
-               web-prn     -    - │ tools           ● ● ●  3 of 3 up             → waits for name-servers
+         If killed      Stop Lose │ Service              Up Need If edge fails
+         ▾ prineville      -    - │ database       ★ ● ● 3/3  2  ok
+           ▾ prn           -    - │ web            ● ● ● 3/3  1  ok
+               db-prn      -    - │ name-servers   ● ● ● 3→0  1  → down
+               web-prn     -    - │ tools          ● ● ● 3/3  1  → waits for name-servers
          ▾ forest-city     -    - │ ★ leader  ● replica  ● in edge  Stop, Lose = how many services
-           ▾ frc           -    - │
-               db-frc      -    - ├── If edge fails ─────────────────────────────────────────── press 3 for details ─
-               web-frc     -    - │ why: name-servers: all 3 of its instances are in edge
+           ▾ frc           -    - ├── If edge fails ─────────────────────────────────────────── press 3 for details ─
+               db-frc      -    - │ why: name-servers: all 3 of its instances are in edge
+               web-frc     -    - │
          ▾ lulea           -    - │
            ▸ lla           -    - │
         >▾ edge            2    - │
@@ -605,7 +605,7 @@
            backbone        4    - │
          region › site › node     │
          ─ Nothing real is touched. The file has 1 scenario: press o. ───────────────────────────────────────────────
-         ↑↓ choose   K kill edge   → services   Enter zoom in   Tab next view   D shut it down   ? help   q quit
+         ↑↓ choose   K kill edge   X isolate   → services   Enter zoom in   Tab next view   w worst   ? help   q quit
     - run: render --panel map ../../../topologies/facebook-2021.yaml --size 110x24 --keys G
       exit: 0
       stdout: |2
@@ -613,26 +613,26 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         If killed      Stop Lose │ Service         Quorum                       If backbone fails
-         ▾ prineville      -    - │ database        ★ ● ●  3 up, needs 2         → down
-           ▾ prn           -    - │ web             ● ● ●  3 of 3 up             → waits for database
-               db-prn      -    - │ name-servers    ● ● ●  3 of 3 up             → waits for web
-               web-prn     -    - │ tools           ● ● ●  3 of 3 up             → waits for name-servers
+         If killed      Stop Lose │ Service              Up Need If backbone fails
+         ▾ prineville      -    - │ database       ★ ● ● 3→1  2  → down
+           ▾ prn           -    - │ web            ● ● ● 3→1  1  → waits for database
+               db-prn      -    - │ name-servers   ● ● ● 3→1  1  → waits for web
+               web-prn     -    - │ tools          ● ● ● 3→1  1  → waits for name-servers
          ▾ forest-city     -    - │ ★ leader  ● replica  ● in backbone  Stop, Lose = how many services
-           ▾ frc           -    - │
-               db-frc      -    - ├── If backbone fails ─────────────────────────────────────── press 3 for details ─
-               web-frc     -    - │ why: database: no side of the partition has the 2 votes that it needs
-         ▾ lulea           -    - │
-           ▸ lla           -    - │
-         ▾ edge            2    - │
-           ▸ pop-ams       -    - │
-           ▸ pop-iad       -    - │
+           ▾ frc           -    - ├── If backbone fails ─────────────────────────────────────── press 3 for details ─
+               db-frc      -    - │ why:   database: no side of the partition has the 2 votes that it needs
+               web-frc     -    - │ sides: 1: prineville
+         ▾ lulea           -    - │        2: forest-city
+           ▸ lla           -    - │        3: lulea
+         ▾ edge            2    - │        4: pop-ams
+           ▸ pop-ams       -    - │        5: pop-iad
+           ▸ pop-iad       -    - │        6: pop-sin
            ▸ pop-sin       -    - │
          Shared                   │
         >  backbone        4    - │
          region › site › node     │
          ─ Nothing real is touched. The file has 1 scenario: press o. ───────────────────────────────────────────────
-         ↑↓ choose   K kill backbone   → services   Enter its shards   Tab next view   D shut down   ? help   q quit
+         ↑↓ choose   K kill backbone   X isolate   → services   Enter its shards   Tab next view   ? help   q quit
     - run: render --panel map ../../../topologies/facebook-2021.yaml --size 110x24 --keys GK
       exit: 0
       stdout: |2
@@ -640,24 +640,24 @@
 
           OUTAGE   All 4 services stop.  backbone (network) failed.
 
-         If killed      Stop Lose │ Service         Quorum                       Now                Data
-         ▾ prineville [1]  -    - │ database        ⊖┊⊖┊⊖  1 reachable, needs 2  DOWN
-           ▾ prn           -    - │ web             ●┊⊖┊⊖  1 of 3 reachable      WAITS FOR database
-               db-prn      -    - │ name-servers    ●┊⊖┊⊖  1 of 3 reachable      WAITS FOR web
-               web-prn     -    - │ tools           ●┊⊖┊⊖  1 of 3 reachable      WAITS FOR name-servers
-         ▾ forest-city[2]  -    - │ ● replica  ⊖ unreachable  ┊ partition  ● in backbone
-           ▾ frc           -    - │ Stop, Lose = how many services
-               db-frc      -    - ├── Now ───────────────────────────────────────────────────── press 3 for details ─
-               web-frc     -    - │ sides:   clients can't write on any of the 6
-         ▾ lulea [3]       -    - │ why:     database: no side of the partition has the 2 votes that it needs
-           ▸ lla           -    - │ way out: database: bring back backbone
-         ▾ edge            -    - │
-           ▸ pop-ams [4]   -    - │
-           ▸ pop-iad [5]   -    - │
-           ▸ pop-sin [6]   -    - │
+         Domain         Side      │ Service         Writes    Up  Need  Now                Data
+         ▾ prineville   1         │ database        none      1/3   2   DOWN
+           ▾ prn        1         │ web             none      1/3   1   WAITS FOR database
+               db-prn   1         │ name-servers    none      1/3   1   WAITS FOR web
+               web-prn  1         │ tools           none      1/3   1   WAITS FOR name-servers
+         ▾ forest-city  2         │
+           ▾ frc        2         ├── Now ───────────────────────────────────────────────────── press 3 for details ─
+               db-frc   2         │ why:     database: no side of the partition has the 2 votes that it needs
+               web-frc  2         │ way out: database: bring back backbone
+         ▾ lulea        3         │ sides:   1: prineville
+           ▸ lla        3         │          2: forest-city
+         ▾ edge         4,5,6     │          3: lulea
+           ▸ pop-ams    4         │          4: pop-ams
+           ▸ pop-iad    5         │          5: pop-iad
+           ▸ pop-sin    6         │          6: pop-sin
          Shared                   │
         >  backbone     DEAD      │
-         [1] = side 1             │
+         region › site › node     │
          ─ start › kill backbone ────────────────────────────────────────────────────────────────────────────────────
          ↑↓ choose   K heal backbone   W recover   u undo   → services   Enter its shards   Tab view   ? help   q quit
 
@@ -727,8 +727,8 @@
     says 'outside the topology'
     for n in $(seq 12); do echo "  q$n: {system: kafka, replicas: [a1, b1, b2], survive: [site]}" >>p.yaml; done
     run 0 render p.yaml kill a
-    says 'in doubt: '
-    says 'stopped: .*disk'
+    says '4 more: 2 in doubt'
+    says 'disk .* DOWN'
 
 - name: observed-primary-says-that-it-needs-two
   why: "Without its standby, the primary depends on its observer."
@@ -740,7 +740,7 @@
       db: {system: data-guard, failover: auto, replicas: [a1, b1, {at: c1, role: witness}]}
   run: render FILE kill b
   exit: 0
-  text: ["db .* needs 2 +no spare"]
+  text: ["db .* 2/3 +2 +no spare"]
 
 - name: witness-outside-is-no-quorum
   why: "One vote outside would be enough by count, but it has no data."
@@ -752,7 +752,7 @@
       db: {system: cloud-sql, replicas: [b1, b2, {at: a2, role: witness}]}
   run: render FILE isolate b --size 50x30
   exit: 0
-  text: ["db .* CUT OFF", "a and c: no service accepts writes"]
+  text: ['db .* side 2 +2/3 +1\n +CUT OFF', "1: a and c"]
 
 - name: first-selection-does-not-depend-on-timing
   why: The check runs in the background, and may end before or after the tree has chosen the more harmful zone.

@@ -84,8 +84,8 @@
          cluster.yaml (simulation)                                                                                 Map  Replicas  Shards  Timeline
           OVERLOAD   kv is overloaded.  az-1 failed.
 
-         If killed  Stop Lose │ Service   Quorum                       Now                Data
-        >▾ az-1     DEAD      │ kv        ✕ ● ●  2 up, needs 2         OVERLOADED         new leader
+         If killed  Stop Lose │ Service      Up Need Now           Data                Detail
+        >▾ az-1     DEAD      │ kv       ✕●● 2/3  2  OVERLOADED                        new leader
              n1     DEAD      │ ● replica  ✕ dead  Stop, Lose = how many services
              n2     DEAD      │
          ▸ az-2     n3 160%   │
@@ -99,13 +99,13 @@
          Worst permitted placements (simulation)                                                                   Map  Replicas  Shards  Timeline
           OUTAGE   etcd stops and may lose data.  node-1-1 failed.
 
-         If killed   Stop Lose │ Service   Quorum                       Now                Data
-         ▾ zone-1       -    - │ etcd !    ✕ ✕ ●  1 up, needs 2         DOWN               may lose writes
-        >   node-1-1 DEAD      │ ● replica  ✕ dead  Stop, Lose = how many services  * may lose all  ! weak spot
-            node-1-2    -    - │
-         ▸ zone-2       -   1* │
-                               │
-         az › node             │
+         If killed    Stop Lose │ Service      Up Need Now           Data                Detail
+         ▾ zone-1        -    - │ etcd !   ✕✕● 1/3  2  DOWN          may lose writes
+        >    node-1-1 DEAD      │ ● replica  ✕ dead  Stop, Lose = how many services  * may lose all  ! weak spot
+             node-1-2    -    - │
+         ▸ zone-2        -   1* │
+                                │
+         az › node              │
          faultline whatif etcd.yaml kill node-1-1 --nodes 2x2   (sent to the terminal's clipboard)
          ↑↓ choose   K heal node-1-1   W recover   u undo   → services   S fix   Enter its shards   Tab next view   w worst   ? help   q quit
     - run: render ../../../topologies/example.yaml --load 80% --after 'kill us-east-1a' --keys y --size 140x12
@@ -114,12 +114,12 @@
          An online shop (simulation)                                                                               Map  Replicas  Shards  Timeline
           DATA LOSS   billing lost data; all 4 are overloaded.  us-east-1a failed.
 
-         If killed      Stop Lose │ Service         Quorum                      Now           Data
-         ▾ us-east-1       3   3* │ catalogue (4)   ✕ ● ●  2 up, needs 2        OVERLOADED    new leader
-        > ▸ us-east-1a  DEAD      │ orders (6) !    ✕ ● ★  2 in sync, needs 2   OVERLOADED
-          ▸ us-east-1b  b2 147%   │ carts (3)       ✕ ● ●  2 up, needs 2        OVERLOADED
-          ▸ us-east-1c  c1 120%   │ billing         ✕  ◇ ★ primary up           OVERLOADED    LOST 1 s
-         ▸ eu-west-1    d1 120%   │ ★ leader  ◇ backup  ✕ dead  (4) worst of 4 shards  Stop, Lose = how many services  * may lose all  ! weak spot
+         If killed      Stop Lose │ Service                 Up  Need  Now                Data                          Detail
+         ▾ us-east-1       3   3* │ catalogue (4)   ✕ ● ●   2/3   2   OVERLOADED                                       new leader
+        > ▸ us-east-1a  DEAD      │ orders (6) !    ✕ ★ ●   2/3   2   OVERLOADED                                       2 in sync, worst is orders-0
+          ▸ us-east-1b  b2 147%   │ carts (3)       ✕ ● ●   2/3   2   OVERLOADED                                       worst is carts-0
+          ▸ us-east-1c  c1 120%   │ billing         ✕  ◇ ★  1/2   1   OVERLOADED         LOST 1 s                      primary up
+         ▸ eu-west-1    d1 120%   │ ★ leader  ● replica  ◇ backup  ✕ dead  (4) worst of 4 shards  * may lose all  ! weak spot
          ↓ 4 more  region›az›dc   │
          faultline whatif ../../../topologies/example.yaml kill us-east-1a --load 80%   (sent to the terminal's clipboard)
          ↑↓ choose   K heal us-east-1a   W recover   u undo   → open   S fix   / search   Enter zoom in   Tab next view   w worst   ? help   q quit
@@ -132,20 +132,20 @@
 
       OUTAGE   2 of 3 services stop; 2 may lose data, 1 of them everything.
 
-     If killed   Stop Lose | Service     Quorum           Now         Data
-     - eu          +1   2* | orders (3)  XXR  needs 2     DOWN, may lose writes
-    > - eu-1     DEAD      | carts !     XXX  needs 2     DOWN        may lose all
-       - dc-a    DEAD      | archive     L SB primary up  ok
-        - rack-1 DEAD      | L leader  S learner  B backup  X dead
-           n1    DEAD      | (3) worst of 3 shards  * may lose all  ! weak spot
-           n2    DEAD      +-- Now -------------------------- press 3 for details -
-        + rack-2 DEAD      | may lose: data of carts and orders, only if what
-      + eu-2     DEAD      |             failed never returns
-      - eu-3       +1   2* | why:      carts: all 3 of its replicas were in eu-1
-       - dc-c      +1   2* |           orders: 2 of its 3 replicas were in eu-1 and
-        - rack-1   +1   2* |             eu-2, and it needs 2
-           n6      +1   2* | way out:  bring back eu-1
-     - us           -    - |           or press W for a plan with 1 step
+     If killed   Stop Lose | Service      Up Need  Now          Data
+     - eu          +1   2* | orders (3)  1/3   2   DOWN         may lose writes
+    > - eu-1     DEAD      | carts !     0/3   2   DOWN         may lose all
+       - dc-a    DEAD      | archive     1/1   1   ok
+        - rack-1 DEAD      | (3) worst of 3 shards  * may lose all  ! weak spot
+           n1    DEAD      +-- Now -------------------------- press 3 for details -
+           n2    DEAD      | why:     carts: all 3 of its replicas were in eu-1
+        + rack-2 DEAD      |          orders: 2 of its 3 replicas were in eu-1 and
+      + eu-2     DEAD      |            eu-2, and it needs 2
+      - eu-3       +1   2* | way out: bring back eu-1
+       - dc-c      +1   2* |          or press W for a plan with 1 step
+        - rack-1   +1   2* | terms:   'may lose' means lost if what failed never
+           n6      +1   2* |            returns
+     - us           -    - |
       + us-1        -    - |
      Shared                |
        feed-7       -    - |

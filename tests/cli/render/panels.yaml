@@ -32,18 +32,18 @@
       stdout: |2
          Shop (simulation)         Map  Replicas  Shards  Timeline
           OUTAGE   carts stops and may lose all data.  eu-1 failed.
-         - Problems ------------------------- lines 1 to 11 of 12 -
-        > may lose: carts: all data; no copy is up, and it has no
-                      backup
-          stopped:  carts: down (0 up, needs 2)
-          way out:  carts  bring back eu-1
-          pauses:   orders  7 s
-          terms:    'may lose' means lost if eu-1 never returns
+         - Problems and details ------------- lines 1 to 11 of 29 -
           ! carts must survive any one AZ, but all 3 replicas are
             in eu-1.
 
-          eu-1 (AZ)
-          status:  killed
+          outage: if eu-1 fails, carts stops and may lose all data.
+          Service           Quorum         Now       Data
+            RPO        RTO
+          carts             0 up, needs 2  DOWN      may lose all
+            unbounded  unbounded
+          orders, 3 shards  2 up, needs 2  no spare  safe
+            0          7 s
+          archive           primary up     ok        safe
          - start > kill eu-1 --------------------------------------
          Esc back   W recover   u undo   S fix   w worst   ? help
     - run: render ../shop/input.yaml kill eu-1 --panel timeline --ascii --size 60x16
@@ -77,7 +77,7 @@
            region: down, may lose all, shared domain: down
 
 
-         - orders --------------------- 4 more lines: press Space -
+         - orders --------------------------- 4 more: press Space -
          Met while everything is up: survive az, survive rack.
          risk:   if n4 fails: down
                  if dc-b/rack-1 fails: down
@@ -150,14 +150,14 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         If killed    Stop Lose │ Service       Quorum              If us-east-1 fails
-        >▾ us-east-1     -    - │ accounts (4)  ★●●●●   needs 3     → no spare
+         If killed    Stop Lose │ Service        Up Need If us-east-1 fails
+        >▾ us-east-1     -    - │ accounts (4)   5→3  3  → no spare
           ▸ use1-a       -    - │
-          ▸ use1-b       -    - │ ★ leader  ● replica  (4) worst of 4 shards
-         ▾ us-east-2     -    - │ ● in us-east-1  Stop, Lose = how many services
-          ▸ use2-a       -    - ├── If us-east-1 fails ────────── press 3 for details ─
-          ▸ use2-b       -    - │ would stop: nothing
-         ▾ us-west-2     -    - │ pauses:     9 s
+          ▸ use1-b       -    - │ (4) worst of 4 shards  Stop, Lose = how many services
+         ▾ us-east-2     -    - ├── If us-east-1 fails ────────── press 3 for details ─
+          ▸ use2-a       -    - │ would stop: nothing
+          ▸ use2-b       -    - │ pauses:     9 s
+         ▾ us-west-2     -    - │
           ▸ usw2-a       -    - │
           ▸ usw2-b       -    - │
                                 │
@@ -169,7 +169,7 @@
                                 │
          region›az›dc›rack›node │
          ─ Nothing real is touched. The file has 1 scenario: press o. ─────────────────
-         ↑↓ choose   K kill us-east-1   → services   / search   ? help   q quit
+         ↑↓ choose   K kill us-east-1   X isolate   → services   ? help   q quit
     - run: render --panel map --keys '23' input.yaml
       exit: 0
       stdout: |2
@@ -177,10 +177,8 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         ─ Problems ───────────────────────────────────────────────────────────────────
-        > Nothing is down or at risk.
-
-          Quorum         Now  Data  RPO  RTO
+         ─ Problems and details ───────────────────────────────────────────────────────
+        > Quorum         Now  Data  RPO  RTO
           5 up, needs 3  ok   safe  0    0
           e1  up  leader, in rack-1
           e3  up  replica, in rack-1
@@ -192,7 +190,9 @@
           latency:  writes take 65 ms instead of 12 ms if us-east-1 fails
                     writes take 65 ms instead of 12 ms if us-east-2 fails
 
-
+          ok: with everything up, accounts keeps running.
+          Service             Quorum         Now  Data  RPO  RTO
+          accounts, 4 shards  5 up, needs 3  ok   safe  0    0
 
 
          ─ Nothing real is touched. The file has 1 scenario: press o. ─────────────────
@@ -255,15 +255,15 @@
 
           OVERLOAD   o is overloaded.  b1 failed.
 
-         If killed  Stop Lose │ Service   Quorum                       Now                Data               Detail
-         ▾ a        DEAD      │ o (3)     ✕ ★ ●  2 in sync, needs 1    OVERLOADED                            worst is s0
+         If killed  Stop Lose │ Service         Up  Need  Now                Data                          Detail
+         ▾ a        DEAD      │ o (3)    ✕ ★ ●  2/3   1   OVERLOADED                                       2 in sync
         >    b1     DEAD      │
          ▾ b           ?    - │ ★ leader  ● replica  ✕ dead  (3) worst of 3 shards  Stop, Lose = how many services  ? in doubt
-             b2     120%      │
-         ▾ c           ?    - ├── Now ─────────────────────────────────────────────────────────────────── press 3 for details ─
-             b3        ?    - │ why:  writes wait for b2
-                              │       no failover starts while b2 answers within 9 s
+             b2     120%      ├── Now ─────────────────────────────────────────────────────────────────── press 3 for details ─
+         ▾ c           ?    - │ why:  writes wait for b2
+             b3        ?    - │       no failover starts while b2 answers within 9 s
                               │ load: b2 is the busiest: 60% before, at least 120% afterward
+                              │
                               │
                               │
                               │
@@ -294,12 +294,11 @@
 
           ALL SERVICES UP   2 requirements are missed.  orders breaks anti-affinity.
 
-         If killed      Stop Lose │ Service      Quorum          If us-east-1b fails
-         ▾ us-east-1       1   1* │ orders (60)! ★●● needs 2     → partly down
+         If killed      Stop Lose │ Service      Up Need If us-east-1b fails
+         ▾ us-east-1       1   1* │ orders (60)! 3→1  2  → partly down
           ▸ us-east-1a     +    - │
-        > ▸ us-east-1b!    1    - │ ★ leader  (60) worst of 60 shards  ● in us-east-1b
-          ▸ us-east-1c     +    - │ * may lose all  + more requests fail  ! weak spot
-                                  ├── If us-east-1b fails ─────── press 3 for details ─
+        > ▸ us-east-1b!    1    - │ * may lose all  + more requests fail  ! weak spot
+          ▸ us-east-1c     +    - ├── If us-east-1b fails ─────── press 3 for details ─
                                   │ why:       orders (1 of 60 partitions): 2 of its 3
                                   │              replicas are in us-east-1b, and it
                                   │              needs 2
@@ -311,9 +310,10 @@
                                   │            orders-37 must survive any one AZ, but 2
                                   │              of its 3 replicas are in us-east-1b
                                   │ pauses:    orders, 59 of 60 partitions: 9 s
-         region›az›rack›broker    │ detail:    orders: 1 of 60 partitions read-only
+                                  │ detail:    orders: 1 of 60 partitions read-only
+         region›az›rack›broker    │
          ─ Nothing real is touched. The file has 2 scenarios: press o. ────────────────
-         ↑↓ choose   K kill us-east-1b   → open   S fix   Tab view   ? help   q quit
+         ↑↓ choose   K kill us-east-1b   X isolate   → open   S fix   ? help   q quit
     - run: render --keys '' ../../../topologies/kafka-like.yaml --load 60% kill us-east-1a --size 44x40
       exit: 0
       stdout: |2
@@ -342,8 +342,8 @@
              ▸ c-rack-2   rack        1    -
 
 
-          Service      Quorum
-          orders (60)! ✕★● 2 in sync, needs 2
+          Service                           Up Need
+          orders (60) !                 ✕★● 2/3  2
             OVERLOADED
           ✕ dead  * may lose all  ! weak spot
          ─ Now ────────────── press 3 for details ─
@@ -538,12 +538,12 @@
           OUTAGE   Both services stop;
          2 may lose data.  a and b failed.
           Plan   What should change for kv?
-         With these edits, kv would survive
-         this failure.
+         These edits meet the requirements of
+         the harmed services. kv would still
+         stop, which the file allows.
          - move kv-0 from a2 to c2 (a to c)
              why:  'kv-0' stops if az a fails
-             cost: writes take 1.5 ms instead
-         lines 1 to 5 of 18
+         lines 1 to 5 of 19
          ─ start › kill a b ───────────────────
          Enter next page   ? help   Esc back
     # without a selected shard, for the whole file
@@ -589,15 +589,15 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         If killed  Stop Lose │ Service Quorum             If a fails
-         ▾ r           1   1* │ db ?    ★● ○ see details   → degraded  pauses 40 s
+         If killed  Stop Lose │ Service       Up Need If a fails
+         ▾ r           1   1* │ db ?     ★● ○ 2/2  1  → degraded
         >  ▾ a         -    - │
                n1      -    - │ ★ leader  ○ standby  ● in a  * may lose all  ? in doubt
-           ▾ b         -    - │
-               n2      -    - ├── If a fails ──────────────────── press 3 for details ─
-           ▾ c         ?    - │ would stop: nothing
-               n3      ?    - │ quorum:     db: 2 in sync, needs 1
-                              │ pauses:     40 s
+           ▾ b         -    - ├── If a fails ──────────────────── press 3 for details ─
+               n2      -    - │ would stop: nothing
+           ▾ c         ?    - │ pauses:     40 s
+               n3      ?    - │
+                              │
                               │
                               │
                               │
@@ -608,7 +608,7 @@
                               │
          region › az › node   │
          set 'synchronous_mode: true' for db. Press E to save.
-         K kill a   E save   u undo   → services   Enter zoom in   ? help   q quit
+         K kill a   X isolate   E save   u undo   → services   w worst   ? help   q quit
     # where the requirement is about time, moving replicas doesn't help
     - run: render --keys S --size 80x24 slow.yaml
       exit: 0
@@ -621,7 +621,7 @@
          No edit helps without your decision.
 
          Not fixed
-         - db lacks a faster failover for db
+         - db takes too long to fail over; make that faster, or raise the 'rto'
              why:  'db' pauses 40 s if az a fails
 
 
@@ -762,16 +762,16 @@
 
           ALL SERVICES UP
 
-         If killed    Stop Lose │ Service     Quorum          Now         Data
-         ▾ eu-west       3   3* │ ledger (3)! ★●● needs 2     ok
-        > ▾ eu-west-a    2    2 │ events (2)  ★●● needs 2     ok
-           ▾ rack-1      1    1 │ archive     ★ ○ primary up  ok
-              a1         -    - │ ★ leader  ○ learner  (3) worst of 3 shards
-              a2         1    1 │ * may lose all  ! weak spot
-           ▸ rack-2      -    - ├── Now ───────────────────────────────────────────────
-          ▾ eu-west-b    -    - │ services:  all are up
-           ▸ rack-3      -    - │ weak spot: ledger-2 can lose its quorum at once: 2 of
-          ▾ eu-west-c    -    - │              its 3 replicas are in eu-west-a
+         If killed    Stop Lose │ Service      Up Need Now           Data
+         ▾ eu-west       3   3* │ ledger (3) ! 3/3  2  ok
+        > ▾ eu-west-a    2    2 │ events (2)   3/3  2  ok
+           ▾ rack-1      1    1 │ archive      1/1  1  ok
+              a1         -    - │ (3) worst of 3 shards  * may lose all  ! weak spot
+              a2         1    1 ├── Now ───────────────────────────────────────────────
+           ▸ rack-2      -    - │ services:  all are up
+          ▾ eu-west-b    -    - │ weak spot: ledger-2 can lose its quorum at once: 2 of
+           ▸ rack-3      -    - │              its 3 replicas are in eu-west-a
+          ▾ eu-west-c    -    - │
            ▸ rack-4      -    - │
          ▾ us-east       -    - │
           ▾ us-east-a    -    - │
@@ -798,10 +798,10 @@
          16 others                   no outage
 
          ─ eu-west (region) ───────────────────────────────────────────────────────────────────────────────────────────────────
-         would lose up to 30 s, may lose all  events
-         may lose all                         ledger
-         may lose writes                      archive
-         down                                 ledger, events and archive
+         may lose all           ledger and events
+         may lose writes        archive
+         would lose up to 30 s  events
+         down                   ledger, events and archive
          terms:  'may lose' means lost if what failed never returns
 
 
@@ -874,17 +874,17 @@
         >b1 and c2   2 services stop (3 shards), 1 may lose part, 1 loses writes
          a3 and b1   2 services stop (3 shards), 1 may lose part
          b1 and c1   2 services stop (3 shards), 1 may lose part
+         a2 and d1   1 service stops, 1 may lose all
+         a2 and b1   3 services stop (4 shards), 1 may lose writes
          a2 and c2   3 services stop, 2 may lose writes
          a3 and c1   2 services stop (3 shards)
-         a2 and b2   2 services stop, 2 may lose writes, 1 is in doubt
-         a3 and b2   2 services stop
-         b2 and c1   2 services stop
-         b2 and c2   2 services stop
-
+         b1 and b2   2 services stop (3 shards)
+         b1 and d1   2 services stop (3 shards)
+         1 of 21, 12 more below
          ─ b1 and c2 ──────────────────────────────────────────────────────────────────
-         1 service is hurt only if both fail.
-         would lose up to 30 s, may lose part  events
-         down                                  ledger and events
+         may lose part          events
+         would lose up to 30 s  events
+         down                   ledger and events
          terms:  'may lose' means lost if what failed never returns
 
          ─ start › kill a1 ────────────────────────────────────────────────────────────
@@ -901,9 +901,14 @@
          a1 and b1   2 services stop
         >a2 and b2   2 services stop
          a2 and c2   2 services stop
+         a1 and a2   1 service stops
          a1 and a3   1 service stops
          a1 and c1   1 service stops, 1 is in doubt
          a1 and c2   1 service stops
+         a2 and a3   1 service stops
+         a2 and b1   1 service stops
+         a2 and c1   1 service stops
+         a2 and d1   1 service stops
          a3 and b1   1 service stops, 1 is in doubt
          a3 and b2   1 service stops
          a3 and c1   1 service stops
@@ -911,15 +916,10 @@
          b1 and c2   1 service stops
          b2 and c1   1 service stops
          b2 and c2   1 service stops, 1 is in doubt
+         10 others   no outage
 
          ─ a2 and b2 ──────────────────────────────────────────────────────────────────────────────────────────────────────────
-         1 service is hurt only if both fail.
          down  ledger and archive
-
-
-
-
-
 
 
 
@@ -935,26 +935,26 @@
 
           ALL SERVICES UP
 
-         If killed    Stop Lose │ Service     Quorum          If a1 and b1 fail
-         ▾ eu-west       3   3* │ ledger (3)! ★●● needs 2 → partly down, may lose writes
-          ▾ eu-west-a    2    2 │ events (2)  ●★● needs 2     → partly down
-           ▾ rack-1      1    1 │ archive     ★ ○ primary up  ok
-        >    *a1         -    - │ ★ leader  ○ learner  (3) worst of 3 shards  ● selected
-              a2         1    1 │ * may lose all  ! weak spot
-           ▸ rack-2      -    - ├── If a1 and b1 fail ─────────────────── 1 more line ─
-          ▾ eu-west-b    -    - │ may lose:  data of ledger, only if what failed never
-           ▸ rack-3      -    - │              returns
-          ▾ eu-west-c    -    - │ why:       ledger (2 of 3 shards) and 1 more: 2 of
-           ▸ rack-4      -    - │              its 3 replicas are on a1 and b1, and it
-         ▾ us-east       -    - │              needs 2
-          ▾ us-east-a    -    - │ unknown:   events needs a majority of controllers,
-           ▸ rack-5      -    - │              which the file lacks
-         Shared                 │ weak spot: ledger-2 can lose its quorum at once: 2 of
-           feed-9        3    2 │              its 3 replicas are in eu-west-a
-           kernel-6.1    -    - │ detail:    ledger: 2 of 3 shards stop; and 1 more
-         region›az›rack›node    │ also:      the file requires nothing of ledger
+         If killed    Stop Lose │ Service      Up Need If a2 and d1 fail
+         ▾ eu-west       3   3* │ ledger (3) ! 3→2  2  → no spare
+          ▾ eu-west-a    2    2 │ events (2)   3/3  2  ok
+           ▾ rack-1      1    1 │ archive      1→0  1  → down        → may lose all
+              a1         -    - │ (3) worst of 3 shards  * may lose all  ! weak spot
+        >    *a2         1    1 ├── If a2 and d1 fail ─────────── press 3 for details ─
+           ▸ rack-2      -    - │ why:    archive: both of its replicas are on a2 and
+          ▾ eu-west-b    -    - │           d1
+           ▸ rack-3      -    - │ pauses: ledger-1: 2 s
+          ▾ eu-west-c    -    - │ terms:  'may lose' means lost if what failed never
+           ▸ rack-4      -    - │           returns
+         ▾ us-east       -    - │ also:   the file requires nothing of archive
+          ▾ us-east-a    -    - │
+           ▸ rack-5      -    - │
+         Shared                 │
+           feed-9        3    2 │
+           kernel-6.1    -    - │
+         region›az›rack›node    │
          ─ Nothing real is touched. ───────────────────────────────────────────────────
-         ↑↓ choose   K kill the 2 marked   → services   Tab next view   ? help   q quit
+         ↑↓ choose   K kill the 2 marked   X isolate   → services   ? help   q quit
 
 - name: screen-panels
   files:
@@ -1026,10 +1026,8 @@
 
           NO SPARE   2 of 3 services have no spare.  rack-3 failed.
 
-         ─ Problems ───────────────────────────────────────────────────────────────────
-        > pauses:  events  9 s
-
-          Quorum      Now  Data  RPO  RTO
+         ─ Problems and details ───────────────────────────────── lines 1 to 17 of 28 ─
+        > Quorum      Now  Data  RPO  RTO
           primary up  ok   safe  0    0
           a2  up  leader, in rack-1
           d1  up  learner, in rack-5
@@ -1038,12 +1036,14 @@
           node a2               down, may lose writes
           shared domain feed-9  down, may lose writes
 
-
-
-
-
-
-
+          at risk: if rack-3 fails, 2 of 3 services have no spare.
+          Service               Quorum              Now       Data  RPO  RTO
+          ledger, 3 shards      2 up, needs 2       no spare  safe  0    0
+          events, 2 partitions  2 in sync, needs 2  no spare  safe  0    9 s
+          archive               primary up          ok        safe  0    0
+          why:      ledger and events  2 of 3 replicas are up
+                                       losing one more can cause an outage
+          pauses:   events  9 s
          ─ start › kill rack-3 ────────────────────────────────────────────────────────
          ↑↓ choose   Esc back   u undo   w worst failures   ? help   q quit
     - run: render --panel map --keys ':kill rack-3<Enter>:kill c1<Enter>u4' input.yaml
@@ -1107,26 +1107,26 @@
 
           ALL SERVICES UP
 
-         If killed    Stop Lose │ Service     Quorum     If eu-west-b and eu-west-c fail
-         ▾ eu-west       3   3* │ ledger (3)! ★●● needs 2     → partly down
-          ▾ eu-west-a    2    2 │ events (2)  ★●● needs 2     → read-only
-           ▾ rack-1      1    1 │ archive     ★ ○ primary up  ok
-              a1         -    - │ ★ leader  ○ learner  (3) worst of 3 shards  ● selected
-              a2         1    1 │ * may lose all  ! weak spot
-           ▸ rack-2      -    - ├── If eu-west-b and eu-west-c fail ───────────────────
-          ▾*eu-west-b    -    - │ why:     ledger (2 of 3 shards), events: 2 of its 3
-           ▸ rack-3      -    - │            replicas are in eu-west-b and eu-west-c,
-        > ▾*eu-west-c    -    - │            and it needs 2
-           ▸ rack-4      -    - │ unknown: events needs a majority of controllers,
-         ▾ us-east       -    - │            which the file lacks
-          ▾ us-east-a    -    - │ detail:  ledger: 2 of 3 shards stop
-           ▸ rack-5      -    - │ also:    the file requires nothing of ledger
+         If killed    Stop Lose │ Service      Up Need If eu-west-b and eu-west-c fail
+         ▾ eu-west       3   3* │ ledger (3) ! 3→1  2  → partly down
+          ▾ eu-west-a    2    2 │ events (2)   3→1  2  → read-only
+           ▾ rack-1      1    1 │ archive      1/1  1  ok
+              a1         -    - │ (3) worst of 3 shards  * may lose all  ! weak spot
+              a2         1    1 ├── If eu-west-b and eu-west-c fail ───────────────────
+           ▸ rack-2      -    - │ why:     ledger (2 of 3 shards), events: 2 of its 3
+          ▾*eu-west-b    -    - │            replicas are in eu-west-b and eu-west-c,
+           ▸ rack-3      -    - │            and it needs 2
+        > ▾*eu-west-c    -    - │ unknown: events needs a majority of controllers,
+           ▸ rack-4      -    - │            which the file lacks
+         ▾ us-east       -    - │ detail:  ledger: 2 of 3 shards stop
+          ▾ us-east-a    -    - │ also:    the file requires nothing of ledger
+           ▸ rack-5      -    - │
          Shared                 │
            feed-9        3    2 │
            kernel-6.1    -    - │
          region›az›rack›node    │
          ─ Nothing real is touched. ───────────────────────────────────────────────────
-         ↑↓ choose   K kill the 2 marked   → services   Enter zoom in   ? help   q quit
+         ↑↓ choose   K kill the 2 marked   X isolate   → services   ? help   q quit
 
 - name: screen-requirements
   fixture: screen-requirements
@@ -1138,23 +1138,23 @@
          input.yaml (simulation)                       Map  Replicas  Shards  Timeline
           ALL SERVICES UP   1 requirement is missed.
 
-         If killed  Stop Lose | Service Quorum             If z1 fails
-        >- z1          1    2 | db      L SS primary up    -> degraded, would lose 30 s
-             k1        -    1 | kv !    LRR  3 up, needs 2 -> down, may lose writes
-             k4        -    - | L leader  R replica  S standby  R in z1
-         - z2          -    - | Stop, Lose = how many services  ! weak spot
-             k2        -    - +-- If z1 fails ------------------- press 3 for details -
-         - z3          -    - | may lose:  data of kv, only if z1 never returns
-             k3        -    - | why:       kv: 2 of its 3 replicas are in z1, and it
-                              |              needs 2
-                              |            db: the only copies of the newest writes are
+         If killed  Stop Lose | Service       Up Need  If z1 fails
+        >- z1          1    2 | db      L SS 3->2  1   -> degraded  -> would lose 30 s
+             k1        -    1 | kv !    LRR  3->1  2   -> down      -> may lose writes
+             k4        -    - | L leader  R replica  S standby  R in z1  ! weak spot
+         - z2          -    - +-- If z1 fails ------------------- press 3 for details -
+             k2        -    - | why:       kv: 2 of its 3 replicas are in z1, and it
+         - z3          -    - |              needs 2
+             k3        -    - |            db: the only copies of the newest writes are
                               |              in z1
                               | weak spot: kv must survive any one AZ, but 2 of its 3
                               |              replicas are in z1
                               | pauses:    db: 40 s
+                              | terms:     'may lose' means lost if z1 never returns
+                              |
          az > node            |
          - Nothing real is touched. ---------------------------------------------------
-         arrows choose   K kill z1   -> services   S fix   Tab view   ? help   q quit
+         arrows choose   K kill z1   X isolate   -> services   S fix   ? help   q quit
     - run: render --ascii --size 80x20 --panel shards input.yaml kill z3
       exit: 0
       stdout: |2
@@ -1184,9 +1184,9 @@
          input.yaml (simulation)                       Map  Replicas  Shards  Timeline
           OUTAGE   kv stops; db lost data; kv may lose data.  z1 failed.
 
-         If killed  Stop Lose | Service Quorum             Now         Data
-        >- z1       DEAD      | db      X LS primary up    degraded    LOST 30 s
-             k1     DEAD      | kv !    XXR  1 up, needs 2 DOWN        may lose writes
+         If killed  Stop Lose | Service       Up Need  Now          Data
+        >- z1       DEAD      | db      X LS 2/3   1   degraded     LOST 30 s
+             k1     DEAD      | kv !    XXR  1/3   2   DOWN         may lose writes
              k4     DEAD      | X dead  * may lose all  ! weak spot  ? in doubt
          + z2          ?   2* |
          + z3          ?    - |
@@ -1217,30 +1217,30 @@
          accepted/by-comment.yaml (simulation)         Map  Replicas  Shards  Timeline
           ALL SERVICES UP   All requirements are met.
 
-         If killed  Stop Lose | Service Quorum             If z1 fails
-        >- z1          1    2 | db      L SS primary up    -> degraded, would lose 30 s
-             k1        -    1 | kv      LRR  3 up, needs 2 -> down, may lose writes
-             k4        -    - | L leader  S standby  R in z1
+         If killed  Stop Lose | Service       Up Need  If z1 fails
+        >- z1          1    2 | db      L SS 3->2  1   -> degraded  -> would lose 30 s
+             k1        -    1 | kv      LRR  3->1  2   -> down      -> may lose writes
+             k4        -    - | L leader  R replica  S standby  R in z1
          + z2          -    - |
          + z3          -    - |
          az > node            |
          - Nothing real is touched. ---------------------------------------------------
-         arrows choose   K kill z1   -> services   Enter zoom in   ? help   q quit
+         arrows choose   K kill z1   X isolate   -> services   w worst   ? help   q quit
     - run: render --keys '' --ascii --size 80x12 accepted/by-settings.yaml
       exit: 0
       stdout: |2
          accepted/by-settings.yaml (simulation)        Map  Replicas  Shards  Timeline
           ALL SERVICES UP   All requirements are met.
 
-         If killed  Stop Lose | Service Quorum             If z1 fails
-        >- z1          1    2 | db      L SS primary up    -> degraded, would lose 30 s
-             k1        -    1 | kv      LRR  3 up, needs 2 -> down, may lose writes
-             k4        -    - | L leader  S standby  R in z1
+         If killed  Stop Lose | Service       Up Need  If z1 fails
+        >- z1          1    2 | db      L SS 3->2  1   -> degraded  -> would lose 30 s
+             k1        -    1 | kv      LRR  3->1  2   -> down      -> may lose writes
+             k4        -    - | L leader  R replica  S standby  R in z1
          + z2          -    - |
          + z3          -    - |
          az > node            |
          - Nothing real is touched. ---------------------------------------------------
-         arrows choose   K kill z1   -> services   Enter zoom in   ? help   q quit
+         arrows choose   K kill z1   X isolate   -> services   w worst   ? help   q quit
 
 - name: screen-sql
   steps:
@@ -1413,26 +1413,26 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         If killed        Stop Lose │ Service     Quorum     If DATACENTER-1/RACK2 fails
-         ▾ AZ-1              2    2 │ orders (4)  ★●●  needs 2     → no spare
-          ▾ DATACENTER-1     2    2 │ catalogue   ★●●● needs 3     → no spare
-           ▾ RACK1           -    - │ sessions    ★ ○         → no spare, would lose 1 s
-              a1             -    - │ ★ leader  ○ standby  (4) worst of 4 shards
-              a2             -    - │ ● in DATACENTER-1/RACK2
-        >  ▾ RACK2           -    1 ├── If DATACENTER-1/RACK2 fails ───────────────────
-              a3             -    - │ would stop: nothing
-              a4             -    1 │ why:        sessions: the only copies of the
-         ▾ AZ-2              1    - │               newest writes are in
-          ▾ DATACENTER-2     1    - │               DATACENTER-1/RACK2
-           ▾ RACK1           -    - │ quorum:     sessions: primary up
-              b1             -    - │ pauses:     sessions: 30 s
-              b2             -    - │
-           ▾ RACK2           -    - │
-              b3             -    - │
-              b4             -    - │
-         az›datacenter›rack›node    │
+         If killed       Stop Lose │ Service     Up Need If DATACENTER-1/RACK2 fails
+         ▾ AZ-1             2    2 │ orders (4)  3→2  2  → no spare
+          ▾ DATACENTER-1    2    2 │ catalogue   4→3  3  → no spare
+           ▾ RACK1          -    - │ sessions    2→1  1  → no spare  → would lose 1 s
+              a1            -    - │ (4) worst of 4 shards
+              a2            -    - ├── If DATACENTER-1/RACK2 fails ────────────────────
+        >  ▾ RACK2          -    1 │ would stop: nothing
+              a3            -    - │ why:        sessions: the only copies of the
+              a4            -    1 │               newest writes are in
+         ▾ AZ-2             1    - │               DATACENTER-1/RACK2
+          ▾ DATACENTER-2    1    - │ pauses:     sessions: 30 s
+           ▾ RACK1          -    - │
+              b1            -    - │
+              b2            -    - │
+           ▾ RACK2          -    - │
+              b3            -    - │
+              b4            -    - │
+         az›datacenter›rack›node   │
          sql: a value in it becomes too long
-         ↑↓ choose   K kill DATACENTER-1/RACK2   → services   Tab view   ? help   q quit
+         ↑↓ choose   K kill DATACENTER-1/RACK2   X isolate   Tab view   ? help   q quit
     - run: render --panel map --size 80x24 --keys ':sq<Tab> SELECT 1<Enter>q:sql <Enter>' ../../../topologies/two-azs.yaml
       exit: 0
       stdout: |2
@@ -1440,26 +1440,26 @@
 
           ALL SERVICES UP   All requirements are met.
 
-         If killed        Stop Lose │ Service     Quorum     If DATACENTER-1/RACK2 fails
-         ▾ AZ-1              2    2 │ orders (4)  ★●●  needs 2     → no spare
-          ▾ DATACENTER-1     2    2 │ catalogue   ★●●● needs 3     → no spare
-           ▾ RACK1           -    - │ sessions    ★ ○         → no spare, would lose 1 s
-              a1             -    - │ ★ leader  ○ standby  (4) worst of 4 shards
-              a2             -    - │ ● in DATACENTER-1/RACK2
-        >  ▾ RACK2           -    1 ├── If DATACENTER-1/RACK2 fails ───────────────────
-              a3             -    - │ would stop: nothing
-              a4             -    1 │ why:        sessions: the only copies of the
-         ▾ AZ-2              1    - │               newest writes are in
-          ▾ DATACENTER-2     1    - │               DATACENTER-1/RACK2
-           ▾ RACK1           -    - │ quorum:     sessions: primary up
-              b1             -    - │ pauses:     sessions: 30 s
-              b2             -    - │
-           ▾ RACK2           -    - │
-              b3             -    - │
-              b4             -    - │
-         az›datacenter›rack›node    │
+         If killed       Stop Lose │ Service     Up Need If DATACENTER-1/RACK2 fails
+         ▾ AZ-1             2    2 │ orders (4)  3→2  2  → no spare
+          ▾ DATACENTER-1    2    2 │ catalogue   4→3  3  → no spare
+           ▾ RACK1          -    - │ sessions    2→1  1  → no spare  → would lose 1 s
+              a1            -    - │ (4) worst of 4 shards
+              a2            -    - ├── If DATACENTER-1/RACK2 fails ────────────────────
+        >  ▾ RACK2          -    1 │ would stop: nothing
+              a3            -    - │ why:        sessions: the only copies of the
+              a4            -    1 │               newest writes are in
+         ▾ AZ-2             1    - │               DATACENTER-1/RACK2
+          ▾ DATACENTER-2    1    - │ pauses:     sessions: 30 s
+           ▾ RACK1          -    - │
+              b1            -    - │
+              b2            -    - │
+           ▾ RACK2          -    - │
+              b3            -    - │
+              b4            -    - │
+         az›datacenter›rack›node   │
          sql: there is no query
-         ↑↓ choose   K kill DATACENTER-1/RACK2   → services   Tab view   ? help   q quit
+         ↑↓ choose   K kill DATACENTER-1/RACK2   X isolate   Tab view   ? help   q quit
 
 - name: slow-screen
   steps:
@@ -1470,20 +1470,20 @@
 
           SLOW   3 of 4 services are slower.
 
-         If killed  Stop Lose │ Service    Quorum                                Now                Data
-        >▾ a           -    - │ db         ★ ● ●   3 up, needs 2                 200 ms slower
-             n1     SLOW      │ app        ● ●     2 of 2 up                     200 ms slower
-             n2        -    - │ log (3)    ★ ● ●   3 in sync, needs 2            ok
-         ▾ b           -    - │ pg ?       ● ★  ○  2 in sync, needs 1            200 ms slower
+         If killed  Stop Lose │ Service           Up  Need  Now            Data                 Detail
+        >▾ a           -    - │ db        ★ ● ●   3/3   2   200 ms slower
+             n1     SLOW      │ app       ● ●     2/2   1   200 ms slower
+             n2        -    - │ log (3)   ★ ● ●   3/3   2   ok                                  3 in sync, worst is p0
+         ▾ b           -    - │ pg ?      ● ★  ○  2/2   1   200 ms slower                       2 in sync
              n3        -    - │
-             n4        -    - │ ★ leader  ● replica  ○ standby  (3) worst of 3 shards  ● in a
-         ▾ c           ?    - │ Stop, Lose = how many services  ? in doubt
-             n5        ?    - ├── Now ───────────────────────────────────────────────────────────────────────────────
-             n6        -    - │ why: db: n1 is slow, and leads
-         Shared               │      no failover starts while n1 answers within 1 s
-           switch      2    - │      app: db is slower
-           net         -    - │      pg: writes wait for n1
-                              │      no failover starts while n1 answers within 30 s
+             n4        -    - │ ★ leader  ● replica  ○ standby  (3) worst of 3 shards  ● in a  ? in doubt
+         ▾ c           ?    - ├── Now ───────────────────────────────────────────────────────────────────────────────
+             n5        ?    - │ why: db: n1 is slow, and leads
+             n6        -    - │      no failover starts while n1 answers within 1 s
+         Shared               │      app: db is slower
+           switch      2    - │      pg: writes wait for n1
+           net         -    - │      no failover starts while n1 answers within 30 s
+                              │
                               │
                               │
                               │
@@ -1499,7 +1499,7 @@
                               │
          az › node            │
          ─ start › slow n1 200ms disk ───────────────────────────────────────────────────────────────────────────────
-         ↑↓ choose   K kill a   u undo   → services   Enter zoom in   Tab next view   D shut it down   ? help   q quit
+         ↑↓ choose   K kill a   X isolate   u undo   → services   Enter zoom in   Tab next view   ? help   q quit
     - run: render ../slow-text/input.yaml heal then slow n1 200ms --size 110x34 --keys 2
       exit: 0
       stdout: |2
@@ -1544,26 +1544,26 @@
 
           SLOW   All 4 services are slower.
 
-         If killed  Stop Lose │ Service  Quorum             Now         Data
-        >▾ a           -    - │ db       ★●●  3 up, needs 2 4 s slower
-             n1     SLOW      │ app      ●●   2 of 2 up     4 s slower
-             n2        -    - │ log (3)  ★●●  needs 2       6 s slower
-         ▾ b           -    - │ pg ?     ●★ ○ see details   6 s slower
-             n3     SLOW      │ ★ leader  ● replica  ○ standby  (3) worst of 3 shards
-             n4        -    - │ ● in a  Stop, Lose = how many services  ? in doubt
-         ▾ c           ?    - ├── Now ─────────────────────────────────────────────────
-             n5        ?    - │ why:    db: n1 is slow, and leads
-             n6        -    - │         app: db is slower
-         Shared               │         log: n1 is slow, and leads
-           switch      2    - │         no failover starts while n1 answers within 9 s
-           net         -    - │         pg: n3 is slow, and leads
-                              │         no failover starts while n3 answers within 30 s
-                              │ then:   db: the others replace n1 after about 1 s
-                              │ quorum: pg: 2 in sync, needs 1
+         If killed  Stop Lose │ Service        Up Need Now           Data
+        >▾ a           -    - │ db        ★●●  3/3  2  4 s slower
+             n1     SLOW      │ app       ●●   2/2  1  4 s slower
+             n2        -    - │ log (3)   ★●●  3/3  2  6 s slower
+         ▾ b           -    - │ pg ?      ●★ ○ 2/2  1  6 s slower
+             n3     SLOW      │ ★ leader  ○ standby  (3) worst of 3 shards  ? in doubt
+             n4        -    - ├── Now ─────────────────────────────────────────────────
+         ▾ c           ?    - │ why:  db: n1 is slow, and leads
+             n5        ?    - │       app: db is slower
+             n6        -    - │       log: n1 is slow, and leads
+         Shared               │       no failover starts while n1 answers within 9 s
+           switch      2    - │       pg: n3 is slow, and leads
+           net         -    - │       no failover starts while n3 answers within 30 s
+                              │ then: db: the others replace n1 after about 1 s
+                              │
+                              │
                               │
          az › node            │
          ─ start › slow n1 n3 2s ──────────────────────────────────────────────────────
-         K kill a   u undo   → services   Enter zoom in   Tab view   ? help   q quit
+         K kill a   X isolate   u undo   → services   Enter zoom in   ? help   q quit
     - run: render --keys '' ../slow-text/input.yaml heal then slow n1 200ms --size 44x36
       exit: 0
       stdout: |2
@@ -1583,26 +1583,26 @@
            switch               2    -
            net                  -    -
 
-          Service  Quorum
-          db       ★●●  3 up, needs 2
+          Service                           Up Need
+          db                           ★●●  3/3  2
             400 ms slower
-          app      ●●   2 of 2 up
+          app                          ●●   2/2  1
             400 ms slower
-          log (3)  ★●●  3 in sync, needs 2
+          log (3)                      ★●●  3/3  2
             400 ms slower
-          pg ?     ●★ ○ 2 in sync, needs 1
+          pg ?                         ●★ ○ 2/2  1
             200 ms slower
-          (3) worst of 3 shards  ? in doubt
-         ─ Now ───────────────────── 5 more lines ─
+          ★ leader  ○ standby  ● in a  ? in doubt
+         ─ Now ────── 3 more: press 3 for details ─
          why: db: n1 is slow, and leads
               no failover starts while n1 answers
                 within 1 s
               app: db is slower
-              log: n1 is slow, and leads …
+              log: n1 is slow, and leads
 
 
          ─ start › slow n1 200ms ──────────────────
-         K kill a   u undo   → services   ? help
+         K kill a   X isolate   u undo   ? help
     - run: render ../slow-text/input.yaml heal --size 110x34 --keys Z
       exit: 0
       stdout: |2
@@ -1610,20 +1610,19 @@
 
           SLOW   All 4 services are slower.
 
-         If killed  Stop Lose │ Service    Quorum                                Now                Data
-        >▾ a        SLOW      │ db         ★ ● ●   3 up, needs 2                 400 ms slower
-             n1        -    - │ app        ● ●     2 of 2 up                     400 ms slower
-             n2        -    - │ log (3)    ★ ● ●   3 in sync, needs 2            400 ms slower
-         ▾ b           -    - │ pg ?       ● ★  ○  2 in sync, needs 1            200 ms slower
+         If killed  Stop Lose │ Service           Up  Need  Now            Data                 Detail
+        >▾ a        SLOW      │ db        ★ ● ●   3/3   2   400 ms slower
+             n1        -    - │ app       ● ●     2/2   1   400 ms slower
+             n2        -    - │ log (3)   ★ ● ●   3/3   2   400 ms slower                       3 in sync, worst is p0
+         ▾ b           -    - │ pg ?      ● ★  ○  2/2   1   200 ms slower                       2 in sync
              n3        -    - │
-             n4        -    - │ ★ leader  ● replica  ○ standby  (3) worst of 3 shards  ● in a
-         ▾ c           ?    - │ Stop, Lose = how many services  ? in doubt
-             n5        ?    - ├── Now ───────────────────────────────────────────────────────────────────────────────
-             n6        -    - │ why: db: n1 is slow, and leads
-         Shared               │      no failover starts while n1 answers within 1 s
-           switch      2    - │      app: db is slower
-           net         -    - │      log: writes wait for n1
-                              │      no failover starts while n1 answers within 9 s
+             n4        -    - │ ★ leader  ● replica  ○ standby  (3) worst of 3 shards  ● in a  ? in doubt
+         ▾ c           ?    - ├── Now ───────────────────────────────────────────────────────────────────────────────
+             n5        ?    - │ why: db: n1 is slow, and leads
+             n6        -    - │      no failover starts while n1 answers within 1 s
+         Shared               │      app: db is slower
+           switch      2    - │      log: writes wait for n1
+           net         -    - │      no failover starts while n1 answers within 9 s
                               │      pg: writes wait for n1
                               │      no failover starts while n1 answers within 30 s
                               │
@@ -1637,9 +1636,10 @@
                               │
                               │
                               │
+                              │
          az › node            │
          ─ start › slow a 200ms ─────────────────────────────────────────────────────────────────────────────────────
-         ↑↓ choose   K kill a   u undo   → services   Enter zoom in   Tab next view   D shut it down   ? help   q quit
+         ↑↓ choose   K kill a   X isolate   u undo   → services   Enter zoom in   Tab next view   ? help   q quit
     - run: render --keys '' ../slow-text/input.yaml heal then slow n1 200ms then kill n1 --size 80x24
       exit: 0
       stdout: |2
@@ -1647,15 +1647,15 @@
 
           PAUSE   All 4 services pause.  n1 failed.
 
-         If killed  Stop Lose │ Service  Quorum             Now         Data
-         ▾ a           -    - │ db       ✕●●  2 up, needs 2 no spare    new leader
-        >    n1     DEAD      │ app      ●●   2 of 2 up     ok
-             n2        -    - │ log (3)  ✕★●  needs 2       no spare
-         ▾ b           3    - │ pg ?     ✕★ ● needs 1       degraded
-             n3        3    - │ ★ leader  ● replica  ✕ dead  (3) worst of 3 shards
-             n4        ?    - │ Stop, Lose = how many services  ? in doubt
-         ▾ c           3    - ├── Now ─────────────────────────────────────────────────
-             n5        3    - │ pauses: pg 40 s; 3 others up to 9 s
+         If killed  Stop Lose │ Service        Up Need Now           Data
+         ▾ a           -    - │ db        ✕●●  2/3  2  no spare
+        >    n1     DEAD      │ app       ●●   2/2  1  ok
+             n2        -    - │ log (3)   ✕★●  2/3  2  no spare
+         ▾ b           3    - │ pg ?      ✕★ ● 2/2  1  degraded
+             n3        3    - │ ★ leader  ✕ dead  (3) worst of 3 shards  ? in doubt
+             n4        ?    - ├── Now ─────────────────────────────────────────────────
+         ▾ c           3    - │ pauses: pg 40 s; 3 others up to 9 s
+             n5        3    - │ detail: db: new leader
              n6        ?    - │
          Shared               │
            switch      2    - │

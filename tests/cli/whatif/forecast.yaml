@@ -199,7 +199,7 @@
       web: {system: stateless, replicas: [a, d], needs: [files, tbl]}
   run: render FILE --size 150x45 --keys wp
   exit: 0
-  text: [' 2 services are hurt only if both fail']
+  text: ['a and b +2 services stop']
   not_text: ['\(azs\)']
 
 - name: no-parts-after-a-heal

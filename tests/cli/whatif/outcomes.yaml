@@ -120,7 +120,7 @@
       mentions: |
         db 1 2 | 1 2 | 2 3 | n1 10s | n3 | n2 | n1 n3 db | db 3 2 10s | 3 | 2 | 10s | 10s
       says: |
-        or force a quorum on n2 (loses what survivors lack)
+        or force a quorum on n2 (loses writes not copied there)
         data loss: if n1 and n3 are wiped, db loses data.
         recent writes may be lost: replicas that acknowledged them were replaced
         2 replaced members voted without data
@@ -419,7 +419,7 @@
          Shard     Data             Now                   Quorum              Stopped (RTO)   Leader
         >db        may lose 1 s     DOWN                  no primary          until promoted  none (was a1)
          web       safe             WAITS FOR db          2 up, needs 1       while it waits
-         store     safe             no spare              1 up, needs 1       for 70 s        b3, fallback
+         store     safe             no spare              1 up, needs 1       for about 70 s  b3, fallback
 
 
 

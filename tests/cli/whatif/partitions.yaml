@@ -469,12 +469,12 @@
         advice: service=mirrored kind=change
             actions="join prineville and join forest-city and join lulea and join pop-ams and join pop-iad and join pop-sin"
       mentions: |
-        prineville forest-city lulea 3 2 3 database mirrored | mirrored 3 60s | likes 6 0 0 | database 1 2 0 | 1 prineville likes mirrored
-        2 forest-city likes mirrored | 3 lulea likes mirrored | 4 pop-ams likes | 2 | mirrored db-prn db-frc db-lla | db-prn 1 3 2
-        majority any majority any | 1 | likes db-prn db-frc db-lla ns-a ns-b ns-c | db-prn 1 6 5 | database 1 2 | 2 | mirrored
-        mirrored 60s | 60s
+        prineville forest-city lulea pop-ams pop-iad pop-sin 2 3 database mirrored | mirrored 3 60s | likes 6 0 0 | database 1 2 0
+        1 prineville likes mirrored | 2 forest-city likes mirrored | 3 lulea likes mirrored | 4 pop-ams likes | 2
+        mirrored db-prn db-frc db-lla | db-prn 1 3 2 | majority any majority any | 1 | likes db-prn db-frc db-lla ns-a ns-b ns-c
+        db-prn 1 6 5 | database 1 2 | 2 | mirrored | mirrored 60s | 60s
       says: |
-        split brain: if prineville, forest-city, lulea and 3 more are isolated, 2 of 3 services accept writes on several sides; database stops; mirrored loses data.
+        split brain: if prineville, forest-city, lulea, pop-ams, pop-iad and pop-sin are isolated, 2 of 3 services accept writes on several sides; database stops; mirrored loses data.
         sides:
         it is running in fallback mode: write 'majority' relaxed to 'any', read 'majority' relaxed to 'any'
     - run: whatif --verbose input.yaml --scenario october-4 join prineville
@@ -500,12 +500,13 @@
         advice: service=database kind=change actions="join forest-city and join lulea and join pop-ams and join pop-iad and join pop-sin"
         advice: service=mirrored kind=change actions="join forest-city and join lulea and join pop-ams and join pop-iad and join pop-sin"
       mentions: |
-        prineville forest-city lulea 3 2 3 database mirrored | mirrored 3 60s | likes 6 0 0 | database 1 2 0 | 1 prineville likes mirrored
-        2 forest-city likes mirrored | 3 lulea likes mirrored | 4 pop-ams likes | 2 | mirrored db-prn db-frc db-lla | db-prn 1 3 2
-        majority any majority any | 1 | likes db-prn db-frc db-lla ns-a ns-b ns-c | db-prn 1 6 5 | database 1 2 | 2 | mirrored
-        mirrored 60s | 60s | prineville 2 3 database mirrored | mirrored 3 0 | likes 6 0 0 | database 1 2 0 | 1 prineville likes mirrored
-        2 forest-city likes mirrored | 3 lulea likes mirrored | 4 pop-ams likes | 2 | mirrored db-prn db-frc db-lla | db-prn 1 3 2
-        majority any majority any | 1 | likes db-prn db-frc db-lla ns-a ns-b ns-c | db-prn 1 6 5 | database 1 2 | 2 | mirrored
+        prineville forest-city lulea pop-ams pop-iad pop-sin 2 3 database mirrored | mirrored 3 60s | likes 6 0 0 | database 1 2 0
+        1 prineville likes mirrored | 2 forest-city likes mirrored | 3 lulea likes mirrored | 4 pop-ams likes | 2
+        mirrored db-prn db-frc db-lla | db-prn 1 3 2 | majority any majority any | 1 | likes db-prn db-frc db-lla ns-a ns-b ns-c
+        db-prn 1 6 5 | database 1 2 | 2 | mirrored | mirrored 60s | 60s | prineville 2 3 database mirrored | mirrored 3 0 | likes 6 0 0
+        database 1 2 0 | 1 prineville likes mirrored | 2 forest-city likes mirrored | 3 lulea likes mirrored | 4 pop-ams likes | 2
+        mirrored db-prn db-frc db-lla | db-prn 1 3 2 | majority any majority any | 1 | likes db-prn db-frc db-lla ns-a ns-b ns-c
+        db-prn 1 6 5 | database 1 2 | 2 | mirrored
     - run: whatif --verbose input.yaml isolate lulea
       exit: 0
       facts: |

@@ -37,7 +37,7 @@ static void kill__again_heals(void **state)
 	assert_shows(press(&f, "K"), "ALL SERVICES UP");
 	assert_int_equal(state_position(f.s), 2);
 	assert_int_equal(state_count_marks(f.s, MARK_KILLED), 0);
-	assert_shows(screen(&f), "K kill eu-1   u undo");
+	assert_shows(screen(&f), "K kill eu-1   X isolate   u undo");
 	assert_shows(press(&f, "D<Esc>"), "D heal it   K kill eu-1");
 	assert_shows(press(&f, "D"), "drain eu-1 > heal eu-1");
 	assert_int_equal(state_count_marks(f.s, MARK_DRAINED), 0);
@@ -258,12 +258,11 @@ static void accept__lets_a_stopped_shard_go_on(void **state)
 	struct fixture f = open_example();
 
 	assert_shows(press(&f, "jK2/g2<Enter>A"),
-	             "kv/g2: force a quorum on e? writes resume; it loses what survivors lack. y/N");
+	             "kv/g2: force a quorum on e? writes resume; it loses ");
 	press(&f, "y");
 
 	assert_true(state_outcome(f.s, shard_named(f.m, 0, "g2", 2))->accepted);
-	assert_shows(screen(&f),
-	             "kv/g2: force a quorum on e: writes resume; it loses what survivors lack");
+	assert_shows(screen(&f), "kv/g2: force a quorum on e: writes resume; it loses ");
 	release(&f);
 }
 
@@ -379,7 +378,7 @@ static void split_brain__names_its_sides_and_their_end(void **state)
 	assert_shows(screen(&f), " SPLIT BRAIN   db accepts writes on several sides and lost data.");
 	press(&f, "2");
 	assert_non_null(strstr(row(&f, ">db"), "SPLIT BRAIN"));
-	assert_shows(press(&f, "g3"), "e1 and w1 both lead");
+	assert_shows(press(&f, "g3"), "the sides of e1 and w1 each accept writes");
 	assert_shows(screen(&f), "only one side keeps its writes");
 	assert_shows(press(&f, "4"), "isolate east");
 	assert_shows(press(&f, ":join east<Enter>"), "1 split brain ended");

@@ -117,25 +117,22 @@ struct tally {
 	unsigned rows, scrolled_rows, in_rows, named, counted, folds, hidden_harms;
 };
 
-static bool row_has(const struct fixture *f, int y, const char *text)
-{
-	CLEANUP(sb_release) struct strbuf row = {0};
-
-	sb_add_row(&row, &f->grid, y);
-	return strstr(sb_text(&row), text) != NULL;
-}
-
-/* A row has the quorum of `whatif`, leaves its count to the marks, or needs the room for a loss. */
+/* Returns whether the numbers of Up and Need are in their columns, now or before an arrow. */
 static bool shows_quorum(const struct fixture *f, int y, const struct shard_snapshot *now)
 {
-	static const uint16_t no_sides[2];
-	CLEANUP(arena_release) struct arena a = {0};
+	const struct verdict_columns *c = &REPLICAS(f->ui)->layout.now;
+	const uint32_t wanted[] = {now->figures.up, now->figures.need};
 
-	return row_has(f, y, TEXT(&a, sb_add_quorum, f->m, now, no_sides, WORDING_SHORT)) ||
-	       row_has(f, y, arena_printf(&a, "  needs %u ", now->quorum.needed)) ||
-	       row_has(f, y, arena_printf(&a, " needs %u  ", now->quorum.needed)) ||
-	       row_has(f, y, SEE_DETAILS) || (row_has(f, y, "LOST") && row_has(f, y, ", may lose")) ||
-	       (f->grid.w < 100 && (row_has(f, y, " lose") || row_has(f, y, "LOST")));
+	for (int i = 0; i < 2; i++) {
+		const struct rect r = c->at[VERDICT_UP + i];
+		char cell[16] = "";
+
+		for (int x = 0; x < MIN(r.w, (int)sizeof(cell) - 1); x++)
+			cell[x] = (char)MIN(grid_at(&f->grid, r.x + x, y + r.y)->cp, '~');
+		if (!strpbrk(cell, "0123456789") || strtoul(cell, NULL, 10) != wanted[i])
+			return false;
+	}
+	return true;
 }
 
 static bool all_rows_show_quorum(const struct fixture *f, const struct outcome_table *t,
@@ -151,10 +148,10 @@ static bool all_rows_show_quorum(const struct fixture *f, const struct outcome_t
 
 		if (line->kind == LINE_FOLD)
 			continue;
-		if (!(line->kind == LINE_SINGLES ? row_has(f, y, " up ") : shows_quorum(f, y, now)))
+		if (!shows_quorum(f, y, now))
 			return false;
 	}
-	return f->grid.w < 100 || row_has(f, v->layout.lines_y - 1, " Data");
+	return v->layout.now.at[VERDICT_DATA].w > 0;
 }
 
 /* Returns the worst that `whatif` says about any shard of a line. */
@@ -239,6 +236,9 @@ static bool rows_name_loss(const char *rows, const struct outcome_line *line, en
 
 	if (missing.whole_shard && !missing.whole &&
 	    (has_in_rows(rows, line->service, " shard") || has_in_rows(rows, line->service, " all")))
+		return true;
+	if (mood == MOOD_IS &&
+	    has_in_rows(rows, line->service, "LOST, may lose")) /* no room for both */
 		return true;
 	if (mood == MOOD_IS && missing.flags & PERMANENT_LOSS_FLAGS &&
 	    has_in_rows(rows, line->service, arena_printf(&a, "LOST %s", amount)))
@@ -386,7 +386,7 @@ static bool shows_all_stops(const struct fixture *f, const struct outcome_table 
 	for (uint32_t v = 0; v < model_count_own_services(f->m); v++)
 		stopped += t->flags[v] & STOP_FLAGS && !has_in_rows(rows, v, "") &&
 		           !strstr(rest, service_name(f->ui, v));
-	return stopped <= sum_counts(rest);
+	return stopped <= MAX(sum_counts(rest), count_before(rest, " stopped"));
 }
 
 static bool pane_has_all_harm(const struct fixture *f, const struct outcome_table *t,

@@ -109,7 +109,7 @@ static void add_positions(struct strbuf *sb, const struct ui *ui)
 	        l->first_line_y - ui->layout.body.y);
 	VEC_EACH(column, &l->columns)
 		sb_addf(sb, " %d+%d", column->x, column->w);
-	ARRAY_EACH(w, l->plan.verdict_w, VERDICT_COLUMNS)
+	ARRAY_EACH(w, l->plan.now.of, VERDICT_COLUMNS)
 		sb_addf(sb, " +%d", *w);
 	sb_add(sb, ", services");
 	for (uint32_t home = 0; home < v->lines.len; home++)
@@ -125,6 +125,12 @@ static void remember_positions(struct editor *e)
 	e->is_partitioned = state_partitioned(e->f.s);
 	e->did_fit = !REPLICAS(e->f.ui)->has_harm_first &&
 	             REPLICAS(e->f.ui)->list.n <= REPLICAS(e->f.ui)->list.rows;
+}
+
+static void remember_pane(struct editor *e)
+{
+	e->pane_y = REPLICAS(e->f.ui)->layout.pane.y;
+	e->body_y = e->f.ui->layout.body.y;
 }
 
 static bool is_pane_in_place(const struct editor *e)
@@ -158,8 +164,10 @@ static void press_and_compare(struct editor *e, const char *keys)
 			remember_positions(e);
 			continue;
 		}
-		if (state_partitioned(e->f.s) != e->is_partitioned)
+		if (state_partitioned(e->f.s) != e->is_partitioned) {
 			remember_positions(e);
+			remember_pane(e); /* the column Writes can take the room of the matrix */
+		}
 		if (strcmp(sb_text(&now), sb_text(&e->positions)) == 0 && is_pane_in_place(e))
 			continue;
 		fputs(screen(&e->f), stderr);
@@ -209,8 +217,7 @@ static unsigned try_seed(uint64_t seed)
 	e.options.checker = requirements_checker(&e.source);
 	show_with_edits(&e, &(struct edit_log){0});
 	remember_positions(&e);
-	e.pane_y = REPLICAS(e.f.ui)->layout.pane.y;
-	e.body_y = e.f.ui->layout.body.y;
+	remember_pane(&e);
 	for (int i = 0; i < 40; i++)
 		press_and_compare(&e, choose_keys(e.f.ui, &r));
 	sb_release(&e.positions);

@@ -181,7 +181,8 @@ static void check_columns(struct fixture *f, struct rng *r)
 	const char *shown = press(f, rng_percent(r, 50) ? "e" : "ee");
 	const int w = v->layout.plan.column_w; /* "rack-02" can't become "02" */
 
-	if (v->layout.columns.len < MIN(v->columns.all.len, (size_t)(5 - (w > 5) - (w > 7))))
+	/* beside the longest names, and the 40 cells of Up, Need, the state and Data */
+	if (v->layout.columns.len < MIN(v->columns.all.len, (size_t)(4 - (w > 5) - (w > 7))))
 		fail_msg("too few columns:\n%s", shown);
 	VEC_EACH(a, &v->columns.all)
 		for (const domain_id *b = v->columns.all.at; b < a; b++) {

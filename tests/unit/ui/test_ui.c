@@ -29,7 +29,7 @@ static void first_screen__answers_before_it_is_asked(void **state)
 	assert_shows(s, " feed ");
 	assert_shows(s, "If eu fails -");
 	assert_shows(s, "Nothing real is touched.");
-	assert_shows(s, "K kill eu   -> services   Enter zoom in");
+	assert_shows(s, "K kill eu   X isolate   -> services");
 	release(&f);
 }
 
@@ -181,7 +181,7 @@ static void small_window__has_one_panel_at_a_time(void **state)
 	assert_shows(screen(&f), "-> services");
 	assert_hides(screen(&f), "Shards");
 	assert_shows(press(&f, "2"), "shards, the worst first");
-	assert_shows(press(&f, "3"), "Nothing is down or at risk.");
+	assert_shows(press(&f, "3"), "Next failures that would hurt:");
 	assert_shows(press(&f, "4"), "0   start");
 	assert_shows(screen(&f), "Nothing real is touched");
 	release(&f);
@@ -349,7 +349,7 @@ static void cut__is_told_of(void **state)
 	release(&f);
 	f = open_text("faultline: 1\nlevels: [az, node]\ntopology: {a: [a1, a2, a3], b: [b1, b2, b3]}\n"
 	              "services: {kv: {shards: {x: [a1, a2, a3], y: [b1, b2, b3]}}}\n", 120, 36, true);
-	assert_shows(press(&f, ":isolate a<Enter>"), "needs 2  CUT OFF");
+	assert_shows(press(&f, ":isolate a<Enter>"), "3/3    2    CUT OFF");
 	release(&f);
 	f = open_text("faultline: 1\nlevels: [az, node]\ntopology: {a: [a1, a2, a3], b: [b1, b2, b3]}\n"
 	              "services: {x: {replicas: [a1, a2, a3]}, y: {replicas: [b1, b2, b3]}}\n", 120, 36, true);

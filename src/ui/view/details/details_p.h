@@ -27,11 +27,6 @@ struct shard_failure {
 	duration before, after; /* write latency without and with the failure */
 };
 typedef VEC(struct shard_failure) shard_failures;
-/*
- * The side of a partition that a shard is evaluated from, relative to a domain. SIDE_BOTH: split
- * brain.
- */
-enum domain_side { SIDE_WHOLE, SIDE_HERE, SIDE_OTHER, SIDE_BOTH, SIDES };
 
 /* The `n` shards of a service that recover in the same way; `first` is the first of them. */
 struct recovery { uint32_t service, first, n; struct outcome outcome; };
@@ -78,8 +73,7 @@ struct why {
 	/* the selected domain; the following members are for this place and version */
 	place_id place;
 	uint64_t place_version;
-	uint32_t next_shard;     /* progress through the order of shards, for `sides` and `slowest` */
-	struct side_tally { uint32_t n, first; } sides[SIDES];
+	uint32_t next_shard;     /* progress through the order of shards, for `slowest` */
 	struct state *if_failed; /* NULL until a shard with a known latency needs it */
 	uint32_t ndelayed;       /* number of shards whose write latency changes if the domain fails */
 	struct shard_failure slowest; /* for the shard with the highest latency */
@@ -98,6 +92,8 @@ enum details_section {
 	DETAILS_CAUSES,
 	DETAILS_FAILURES,
 	DETAILS_FACTS,
+	DETAILS_WHATIF,
+	DETAILS_EARLIER,
 	DETAILS_ACTED_ON,
 };
 
@@ -122,6 +118,18 @@ void details_write_shard(struct ui *ui, uint32_t shard);
 void details_write_place(struct ui *ui, place_id p);
 /* Adds a line for the place under the cursor if the new text doesn't mention it. */
 void details_write_selected_place(struct ui *ui, place_id p);
+
+/* Returns the selected shard, the shard on the map, or NO_SHARD. */
+uint32_t details_selected_shard(const struct ui *ui);
+
+/* ---- whatif_details.c ---- */
+
+/* The query of the view, and its subject. */
+int details_ask_whatif(void *ui, FILE *out);
+uint64_t details_identify_preview(const struct ui *ui);
+/* Add its answer about the last step, and those about the steps before it. */
+void details_write_whatif(struct ui *ui);
+void details_write_earlier_steps(struct ui *ui);
 
 /* ---- details of a step (ui/view/details/step_details.c) ---- */
 

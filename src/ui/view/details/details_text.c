@@ -7,7 +7,8 @@ void details_write(struct ui *ui, enum details_section section, const struct doc
 		.width = WHY(ui)->width,
 		.is_ascii = ui->ascii,
 		.is_dense = true,
-		.keeps_columns = ui->topic == ABOUT_STEP && !ui_is_narrow(ui)};
+		.keeps_columns = (ui->topic == ABOUT_STEP || section >= DETAILS_WHATIF) &&
+	                     !ui_is_narrow(ui)};
 
 	WHY(ui)->lines.section = section;
 	lines_add_document(&WHY(ui)->lines, doc, frame);

@@ -7,11 +7,9 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "ui/view/damage_p.h"
 #include "ui/view/view_p.h"
 
-/* Returns the selected shard, the shard on the map, or NO_SHARD. */
-static uint32_t shard_in_details(const struct ui *ui)
+uint32_t details_selected_shard(const struct ui *ui)
 {
 	if (ui->subject == VIEW_DOMAINS && ui->domains == VIEW_MAP && ui->mapped != NO_SHARD)
 		return ui->mapped;
@@ -27,7 +25,7 @@ static struct details_subject find_subject(const struct ui *ui)
 	return (struct details_subject){
 		.topic = ui->topic,
 		.step = ui->topic == ABOUT_STEP ? timeline_selected(ui) : START,
-		.shard = has_selection ? shard_in_details(ui) : NO_SHARD,
+		.shard = has_selection ? details_selected_shard(ui) : NO_SHARD,
 		.place = has_selection ? ui_place_in(ui, ui->subject) : NO_PLACE,
 		.subject_changes = ui->subject_changes,
 	};
@@ -43,7 +41,7 @@ static void add_details_title(struct strbuf *sb, const struct ui *ui,
                               const struct details_subject *of)
 {
 	static const char *const titles[] = {[ABOUT_SELECTION] = "Details",
-	                                     [ABOUT_PROBLEMS] = "Problems",
+	                                     [ABOUT_PROBLEMS] = "Problems and details",
 	                                     [ABOUT_STEP] = "Details",
 	                                     [ABOUT_FILE] = "About this file"};
 
@@ -55,19 +53,30 @@ static void add_details_title(struct strbuf *sb, const struct ui *ui,
 		sb_addf(sb, ", 1 of %u shards", count_skipped_shards(ui));
 }
 
-static void write_problems(struct ui *ui)
+static void write_weak_spots_of_domains(struct ui *ui)
 {
 	CLEANUP(pane_release) struct pane p = {.width = WHY(ui)->width};
 
-	write_damage(&p, ui);
-	if (ui_explains_domains(ui)) {
-		replicas_prepare_unseen(ui);
-		write_weak_spots(&p, ui);
-	}
-	if (!p.lines.all.len)
-		pane_fact(&p, STYLE_FAINT, "Nothing is down or at risk.");
+	replicas_prepare_unseen(ui);
+	write_weak_spots(&p, ui);
 	lines_append(&WHY(ui)->lines, &p.lines);
-	details_write_gap(ui);
+}
+
+/* A selected service is what the pane describes, so it precedes the answer of `whatif`. */
+static void write_problems(struct ui *ui, const struct details_subject *of)
+{
+	if (ui_explains_domains(ui))
+		write_weak_spots_of_domains(ui);
+	if (of->shard != NO_SHARD) {
+		details_write_gap(ui);
+		details_write_shard(ui, of->shard);
+	}
+	details_write_whatif(ui);
+	if (of->shard == NO_SHARD && of->place != NO_PLACE) {
+		details_write_gap(ui);
+		details_write_place(ui, of->place);
+	}
+	details_write_earlier_steps(ui);
 }
 
 static void write_details(struct ui *ui, const struct details_subject *of, int width)
@@ -78,17 +87,10 @@ static void write_details(struct ui *ui, const struct details_subject *of, int w
 	sb_clear(&WHY(ui)->title);
 	WHY(ui)->first_line = 0;
 	WHY(ui)->width = width;
-	if (ui_explains_grid(ui)) {
-		const struct pane *whole = write_whole_grid_pane(ui, width);
-
-		sb_add(&WHY(ui)->title, sb_text(&whole->title));
-		lines_append(ls, &whole->lines);
-		return;
-	}
 	add_details_title(&WHY(ui)->title, ui, of);
 	if (of->topic == ABOUT_PROBLEMS)
-		write_problems(ui);
-	if (of->topic == ABOUT_FILE)
+		write_problems(ui, of);
+	else if (of->topic == ABOUT_FILE)
 		details_write_file(ui);
 	else if (of->topic == ABOUT_STEP)
 		details_write_step(ui);
@@ -163,16 +165,16 @@ static void update_details(struct ui *ui, struct rect r)
 
 static bool compute_details(struct ui *ui, uint32_t *budget)
 {
-	uint32_t shard = shard_in_details(ui);
+	uint32_t shard = details_selected_shard(ui);
 	place_id p = ui_place_in(ui, ui->subject);
 
-	if (ui_explains_grid(ui))
-		return ui->views[VIEW_REPLICAS]->work(ui, budget);
 	if (ui->topic == ABOUT_STEP)
 		return details_work_step(ui, budget) || state_report_work(ui, *budget);
 	details_release_step(ui);
 	if (!layout_has(&ui->layout, VIEW_DETAILS))
 		return state_report_work(ui, *budget);
+	if (ui->topic == ABOUT_PROBLEMS && ui->open == VIEW_NONE)
+		view_query_start(ui, VIEW_DETAILS);
 	if (ui_explains_domains(ui) && ui->views[VIEW_REPLICAS]->work(ui, budget))
 		return true;
 	if (shard != NO_SHARD ? details_work_shard(ui, shard, budget) :
@@ -217,12 +219,16 @@ static place_id get_details_place(const struct ui *ui)
 {
 	const struct why *w = WHY(ui);
 
+	if (details_only_scroll(ui))
+		return NO_PLACE;
 	return w->list.cur < w->lines.all.len ? w->lines.all.at[w->list.cur].place : NO_PLACE;
 }
 
 bool details_only_scroll(const struct ui *ui)
 {
-	return ui_explains_grid(ui) || (ui->open == VIEW_NONE && ui->topic == ABOUT_FILE);
+	if (ui_explains_domains(ui))
+		return details_selected_shard(ui) == NO_SHARD;
+	return ui->open == VIEW_NONE && ui->topic == ABOUT_FILE;
 }
 
 static void move_in_details(struct ui *ui, long by)
@@ -284,6 +290,8 @@ const struct view details_view = {
 	.title = draw_details_title,
 	.draw = draw_details,
 	.work = compute_details,
+	.query = details_ask_whatif,
+	.subject = details_identify_preview,
 	.unseen = true,
 	.place = get_details_place,
 	.move = move_in_details,

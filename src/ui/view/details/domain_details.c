@@ -1,13 +1,7 @@
-/*
- * domain_details - the details of a domain: its status, and what killing or draining it would do.
- */
+/* domain_details - what `whatif` doesn't say about a domain: its status, a drain, and its supplies */
 #include "ui/view/details/details_p.h"
 
-#include <string.h>
-
 #include "analysis/whatif/lookahead.h"
-#include "output/words/loss_lines.h"
-#include "output/words/outcome_text.h"
 #include "output/words/state_words.h"
 #include "ui/view/view_p.h"
 
@@ -17,32 +11,6 @@ static inline bool details_knows_place(const struct ui *ui, place_id p)
 	return WHY(ui)->place == p && WHY(ui)->place_version == state_version(ui->state);
 }
 
-static shard_flags pending_losses(const struct outcome_table *t)
-{
-	shard_flags all = 0;
-
-	VEC_EACH(line, &t->lines)
-		all |= line->now->missing.flags & PENDING_LOSS_FLAGS;
-	return all;
-}
-
-/* Adds the rows that `can` has for the step. */
-static void add_affected_rows(struct cached_forecast *ret, const struct ui *ui,
-                              const struct forecast *f)
-{
-	CLEANUP(free_pointer) bool *is_affected = xcalloc(ui->m->nshards + 1ul, sizeof(*is_affected));
-	CLEANUP(outcome_table_release) struct outcome_table t;
-	size_t naffected;
-	const uint32_t *affected = state_affected(f->then, &naffected);
-
-	ARRAY_EACH(shard, affected, naffected)
-		is_affected[*shard] = true;
-	outcome_table_init(&t, &(struct outcome_source){.state = f->then, .only = is_affected});
-	details_unnumber_sides(&t);
-	document_add_forecast_rows(&ret->answer, &t);
-	document_add_loss_condition(&ret->answer, pending_losses(&t), f->then);
-}
-
 /* A forecast only keeps its damage if it is explained. */
 static void add_no_rows(struct cached_forecast *ret, const struct ui *ui, const struct forecast *f)
 {
@@ -50,51 +18,24 @@ static void add_no_rows(struct cached_forecast *ret, const struct ui *ui, const 
 }
 
 /* With marked domains, keys don't apply to the selected one. */
-static struct forecast_request request_for(const struct ui *ui, place_id p, enum verb verb)
+static struct forecast_request request_for_drain(const struct ui *ui, place_id p)
 {
-	if (verb == VERB_DRAIN)
-		return (struct forecast_request){
-			.subject = ui->marked.len ? IF_MARKED_ARE_DRAINED : IF_PLACE_IS_DRAINED,
-			.place = p,
-			.explain = add_no_rows};
-	return (struct forecast_request){.subject = ui->marked.len ? IF_MARKED_FAIL : IF_PLACE_FAILS,
-	                                 .place = p,
-	                                 .explain = add_affected_rows};
-}
-
-static enum domain_side side_of_shard(const struct ui *ui, const struct shard_why *why, place_id p)
-{
-	bool cut = false;
-
-	if (why->outcome.split)
-		return SIDE_BOTH;
-	for (uint32_t i = 0; i < why->nreplicas; i++) {
-		if (why->replicas[i].cut_off && place_covers(ui->m, p, why->replicas[i].place))
-			return SIDE_OTHER;
-		cut |= why->replicas[i].cut_off;
-	}
-	return cut ? SIDE_HERE : SIDE_WHOLE;
+	return (struct forecast_request){
+		.subject = ui->marked.len ? IF_MARKED_ARE_DRAINED : IF_PLACE_IS_DRAINED,
+		.place = p,
+		.explain = add_no_rows};
 }
 
 /* ---- in slices ---- */
 
-/* Counts the side of a shard, and compares its delay with the longest one. Returns the cost. */
+/* Compares the delay of a shard with the longest one. Returns the cost. */
 static uint32_t visit_shard(struct ui *ui, uint32_t shard)
 {
 	struct why *w = WHY(ui);
-	bool partitioned = state_partitioned(ui->state);
 	struct shard_failure delay;
 
 	if (service_is_part(&ui->m->services[model_service_of(ui->m, shard)]))
 		return 1;
-	if (partitioned) {
-		CLEANUP(shard_why_release)
-		struct shard_why why = state_explain_closest_side(ui->state, shard);
-		struct side_tally *side = &WHY(ui)->sides[side_of_shard(ui, &why, WHY(ui)->place)];
-
-		if (!side->n++)
-			side->first = shard;
-	}
 	if (!w->if_failed &&
 	    current_write_time(ui, shard, state_transition(ui->state, shard)) != DURATION_NONE)
 		w->if_failed = state_after_failure(ui->state, w->place);
@@ -103,17 +44,16 @@ static uint32_t visit_shard(struct ui *ui, uint32_t shard)
 		w->slowest = delay;
 		w->slowest_shard = shard;
 	}
-	return 1 + shard_size(ui->m, shard) / 8 + 8 * partitioned;
+	return 1 + shard_size(ui->m, shard) / 8;
 }
 
 #define SHARDS_PER_VISIT 16 /* shards to skip for one visit of the budget */
 
-/* Goes through the shards worst first, so that the worst shard of each side becomes its example. */
+/* Goes through the shards worst first, so that of equal delays, the worst shard is named. */
 bool details_work_place(struct ui *ui, place_id p, uint32_t *budget)
 {
 	struct why *w = WHY(ui);
-	const struct forecast_request both[] = {request_for(ui, p, VERB_KILL),
-	                                        request_for(ui, p, VERB_DRAIN)};
+	const struct forecast_request drain = request_for_drain(ui, p);
 
 	if (!shards_are_ordered(ui))
 		return true;
@@ -123,9 +63,8 @@ bool details_work_place(struct ui *ui, place_id p, uint32_t *budget)
 		w->next_shard = w->ndelayed = 0;
 		state_free(w->if_failed);
 		w->if_failed = NULL;
-		memset(w->sides, 0, sizeof(w->sides));
 	}
-	if (forecasts_work(ui, both, COUNT_OF(both), budget))
+	if (forecasts_work(ui, &drain, 1, budget))
 		return true;
 	for (; w->next_shard < ui->m->nshards && *budget; w->next_shard++) {
 		uint32_t shard = shards_in_order(ui, w->next_shard);
@@ -205,65 +144,30 @@ static bool changes_marked(const struct ui *ui, enum verb verb)
 	return false;
 }
 
-static bool can_take(const struct ui *ui, place_id p, enum verb verb)
+static const char *name_drain(struct document *doc, size_t nmarked)
 {
-	const enum mark mark = domain_status_of(ui, p).mark;
-
-	if (ui->marked.len)
-		return changes_marked(ui, verb);
-	return verb == VERB_KILL ? mark != MARK_KILLED : mark == MARK_NONE;
-}
-
-static const char *name_next_failure(struct document *doc, size_t nmarked, enum verb verb)
-{
-	const bool fails = verb == VERB_KILL;
-
 	if (nmarked > 1)
-		return document_text(doc, "If these %zu %s", nmarked, fails ? "fail" : "are shut down");
-	return document_text(doc, "If %s %s", nmarked ? "the marked one" : "it",
-	                     fails ? "fails" : "is shut down");
+		return document_text(doc, "If these %zu are shut down", nmarked);
+	return nmarked ? "If the marked one is shut down" : "If it is shut down";
 }
 
-/* Writes "If it fails: 3 services stop", and their rows. */
-static void write_forecast(struct ui *ui, place_id p, enum verb verb)
+/* Writes "If it is shut down: 3 services stop". */
+static void write_drain(struct ui *ui, place_id p)
 {
-	const struct cached_forecast *f = known_forecast(ui, request_for(ui, p, verb));
+	const struct cached_forecast *f = known_forecast(ui, request_for_drain(ui, p));
+	const bool can_drain = ui->marked.len ? changes_marked(ui, VERB_DRAIN) :
+	                                        domain_status_of(ui, p).mark == MARK_NONE;
 	CLEANUP(document_release) struct document doc = {.model = ui->m};
-	const char *harm = f ? TEXT(&doc.arena, sb_add_forecast_in_short, ui, &f->damage, &f->total) :
-	                       glyph(ui->ascii, GLYPH_PENDING);
 
-	if (ui->lasting.forecasts_hidden || !can_take(ui, p, verb))
+	if (ui->lasting.forecasts_hidden || !can_drain)
 		return;
-	document_headline(&doc, name_next_failure(&doc, ui->marked.len, verb), TONE_STRONG, "%s", harm);
+	document_headline(&doc, name_drain(&doc, ui->marked.len), TONE_STRONG, "%s",
+	                  f ? TEXT(&doc.arena, sb_add_forecast_in_short, ui, &f->damage, &f->total) :
+	                      glyph(ui->ascii, GLYPH_PENDING));
 	details_write(ui, DETAILS_FAILURES, &doc);
-	if (f)
-		details_write(ui, DETAILS_FAILURES, &f->answer);
 }
 
 /* ---- further facts ---- */
-
-/* Adds which side of a partition the shards of the place are on. */
-static void add_sides(struct document *doc, const struct ui *ui)
-{
-	static const char *const texts[SIDES] = {
-		[SIDE_BOTH] = "split brain: each side accepts its own writes",
-		[SIDE_OTHER] = "shown as the other side sees it: the replicas here are unreachable",
-		[SIDE_HERE] = "shown as this side sees it",
-	};
-
-	for (enum domain_side side = SIDE_BOTH; side > SIDE_WHOLE; side--) {
-		const struct side_tally *tally = &WHY(ui)->sides[side];
-
-		if (!tally->n)
-			continue;
-		document_line(doc, LABEL_SIDES, "%s", texts[side]);
-		if (tally->n > 1)
-			document_subject(doc, "{text %s} and %u more",
-			                 TEXT(&doc->arena, sb_add_shard, ui, tally->first), tally->n - 1);
-		else
-			document_subject(doc, "{text %s}", TEXT(&doc->arena, sb_add_shard, ui, tally->first));
-	}
-}
 
 static void add_shared_domains(struct document *doc, const struct ui *ui, domain_id d)
 {
@@ -307,8 +211,6 @@ static void write_facts(struct ui *ui, place_id p)
 
 	details_add_missed_of_place(&doc, ui, p);
 	details_add_traffic_of_place(&doc, ui, p);
-	if (is_known)
-		add_sides(&doc, ui);
 	if (is_known && !ui->lasting.forecasts_hidden)
 		details_add_delays_of_place(&doc, ui);
 	if (p < ui->m->ndomains)
@@ -325,7 +227,6 @@ static void write_facts(struct ui *ui, place_id p)
 void details_write_place(struct ui *ui, place_id p)
 {
 	write_status(ui, p);
-	write_forecast(ui, p, VERB_KILL);
-	write_forecast(ui, p, VERB_DRAIN);
+	write_drain(ui, p);
 	write_facts(ui, p);
 }

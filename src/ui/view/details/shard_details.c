@@ -423,7 +423,7 @@ static void describe_outcome(struct document *doc, const struct ui *ui,
 		move_times_below_row(doc, ui);
 		return;
 	}
-	const char *quorum = quorum_cell(&doc->arena, ui, t->lines.at->now, COUNT_IS_HIDDEN, UI_MAX_W);
+	const char *quorum = quorum_in_words(&doc->arena, ui, t->lines.at->now);
 
 	if (!shards_show_quorum(ui) || text_cells(quorum) > SHARDS_QUORUM_W)
 		document_headline(doc, "Quorum", TONE_FAINT, "%s", quorum);

@@ -124,12 +124,13 @@ void previews_forget(struct ui *ui);
  * Indexes of the texts in a row of the preview query. From PREVIEW_FACTS on, each fact has three:
  * its label, before and after.
  */
-enum { PREVIEW_REASON, PREVIEW_QUORUM, PREVIEW_UP, PREVIEW_FACTS };
+enum { PREVIEW_REASON, PREVIEW_FACTS };
 
 #define MAX_FACTS 16
 struct preview_record {
 	enum edit_verdict verdict;
 	duration latency;
+	struct quorum_figures quorum;
 	uint32_t nfacts;
 	uint8_t styles[MAX_FACTS];
 };

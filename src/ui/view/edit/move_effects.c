@@ -17,7 +17,6 @@
 #include "model/changed_model.h"
 #include "model/names.h"
 #include "output/words/phrases.h"
-#include "output/words/quorum_words.h"
 #include "output/words/unknown_words.h"
 #include "output/words/vocabulary.h"
 
@@ -258,9 +257,7 @@ static void compare_present(struct edit_comparison *c, const struct compared_pla
 	const struct shard_snapshot shard =
 		lookahead_in_other_model(c->ui->state, after->engine, c->edit->shard);
 
-	sb_add_quorum(&c->texts.at[PREVIEW_QUORUM], after->m, &shard, (uint16_t[2]){0}, WORDING_SHORT);
-	sb_addf(&c->texts.at[PREVIEW_UP], "%u/%u", shard.outcome.live,
-	        shard_size(after->m, c->edit->shard));
+	c->record.quorum = shard.figures;
 	sb_add(begin_fact(c), "Now");
 	add_outcomes(c, after, &unedited, &shard, false);
 }

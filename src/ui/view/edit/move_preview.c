@@ -43,10 +43,11 @@ static struct edit_preview read_preview(struct pending_move *move, size_t row)
 {
 	const struct preview_record *record = query_record(&move->query, row);
 	struct edit_preview preview = {
-		.edit = move->asked.at[row], .verdict = record->verdict, .latency = record->latency,
+		.edit = move->asked.at[row],
+		.verdict = record->verdict,
+		.latency = record->latency,
 		.reason = arena_strdup(&move->arena, query_text(&move->query, row, PREVIEW_REASON)),
-		.quorum = arena_strdup(&move->arena, query_text(&move->query, row, PREVIEW_QUORUM)),
-		.up = arena_strdup(&move->arena, query_text(&move->query, row, PREVIEW_UP)),
+		.quorum = record->quorum,
 		.facts = arena_alloc(&move->arena, MAX_FACTS * sizeof(*preview.facts)),
 		.nfacts = record->nfacts,
 	};

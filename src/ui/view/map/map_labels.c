@@ -155,13 +155,10 @@ void put_legend_of_marks(const struct ui *ui, struct pen *p)
 			              replica_state_words[state], 2, 0);
 }
 
-void put_scrolled_count(struct pen *p, const struct list *l)
+void sb_add_scroll_arrows(struct strbuf *sb, const struct list *l, bool ascii)
 {
-	if (l->n <= l->rows)
-		return;
 	if (l->top)
-		pen_put(p, STYLE_KEY, p->g->ascii ? "^" : "↑");
+		sb_add(sb, ascii ? "^" : "↑");
 	if (list_end(l) < l->n)
-		pen_put(p, STYLE_KEY, p->g->ascii ? "v" : "↓");
-	pen_putf(p, STYLE_FAINT, " %zu more", l->n - l->rows);
+		sb_add(sb, ascii ? "v" : "↓");
 }

@@ -7,18 +7,15 @@
 #include "model/shown_services.h"
 
 enum {
-	STACKED_H = 15,   /* a narrow view with fewer rows shows one list at a time */
-	PANE_VIEW_H = 12, /* a view with fewer rows has no pane */
-	LEAST_PANE_H = 6, /* five rows, and the title */
-	USUAL_PANE_H = 8, /* the legend only gets a second row if it leaves this much */
+	STACKED_H = 15,     /* a narrow view with fewer rows shows one list at a time */
+	PANE_VIEW_H = 12,   /* a view with fewer rows has no pane */
+	LEAST_PANE_H = 5,   /* four rows, and the title */
+	LEGEND_VIEW_H = 28, /* in fewer rows, the legend shares the row that counts hidden services */
 	ROOMY_PANE_H = 11,
 	DIVIDER_W = 2,      /* a gap, and the line */
 	LEAST_NAMES_W = 10, /* of the tree; long names can take up to USUAL_NAMES_W from the table */
 	SHORT_NAMES_W = 11, /* the tree opens rows of this width, whatever the table needs */
-	KEPT_NAMES_W = 13, /* "  ▸ eu-de-01!" stays whole, even if more rows then lack their quorum */
 	USUAL_NAMES_W = 16,
-	OVERDRAWN_W = 8,    /* what names that must differ can take from the column Data */
-	SIDE_LABEL_W = 4,   /* " [1]" */
 	TALL_PHONE_H = 54,  /* with fewer rows, a domain gets less than a whole finger's height */
 	TOUCHED_DOMAINS = 4 /* the table leaves room for so many of them */
 };
@@ -96,8 +93,6 @@ static void widen_tree(const struct ui *ui, struct tree_columns *c, int left)
 	c->names_w += take_cells(&left, roomy_w - c->names_w);
 	c->indent = roomy_w <= c->names_w ? 2 : 1;
 	c->level_w = take_cells(&left, measure_tree_levels(ui));
-	if (!c->level_w)
-		c->names_w += take_cells(&left, SIDE_LABEL_W);
 }
 
 /* ---- the three arrangements ---- */
@@ -116,17 +111,17 @@ static int height_of_pane(const struct ui *ui, struct rect r)
 	return least(larger(r.h / 4 + 1, ui_is_narrow(ui) ? 0 : LEAST_PANE_H), ROOMY_PANE_H);
 }
 
-/* Shares the rows of `r` among the table, its legend and the pane. Returns those above that. */
+/* Shares the rows of `r` between the table and the pane, and returns those above that. */
 static int share_rows_with_pane(struct ui *ui, struct rect r)
 {
 	const int whole_h = height_of_table(ui), spare = r.h - whole_h;
-	const int pane_h = height_of_pane(ui, r);
+	const int pane_h = least(height_of_pane(ui, r), LEAST_PANE_H);
 
-	if (spare >= least(pane_h, LEAST_PANE_H)) {
+	if (spare >= pane_h) {
 		MAP(ui)->table.h = whole_h;
-		return pane_h ? whole_h + (spare > USUAL_PANE_H) + (spare > ROOMY_PANE_H + 2) : r.h;
+		return pane_h ? whole_h + (spare > ROOMY_PANE_H + 2) : r.h;
 	}
-	MAP(ui)->table.h = r.h - pane_h - (pane_h > LEAST_PANE_H);
+	MAP(ui)->table.h = r.h - pane_h - (r.h >= LEGEND_VIEW_H);
 	return r.h - pane_h;
 }
 
@@ -142,19 +137,28 @@ static int place_table_beside(struct ui *ui, const struct table_needs *needs, st
 	return plan_service_columns(&map->service_columns, ui, needs, map->table);
 }
 
-/* Returns the first row of the pane. */
+/* Plans the tree for a table without the column Writes, so that a partition moves no domain. */
+static void plan_tree_beside(struct ui *ui, struct table_needs needs, struct rect r)
+{
+	const int room = r.w + 1 - DIVIDER_W - TREE_HARM_W;
+
+	needs.verdicts.of[VERDICT_WRITES] = 0;
+	const int spare_w = room - usual_table_width(&needs), most_w = room - least_table_width(&needs);
+	const int names_w = least(larger(spare_w, larger(USUAL_NAMES_W, ui->w / 6)), most_w);
+
+	fill_tree(ui, r.h, larger(spare_w, r.h >= ROOMY_H ? USUAL_NAMES_W : SHORT_NAMES_W));
+	MAP(ui)->tree_columns = plan_tight_tree(ui, names_w, most_w);
+	widen_tree(ui, &MAP(ui)->tree_columns, place_table_beside(ui, &needs, r));
+}
+
+/* Returns the first row of the pane. Side is narrower than Stop and Lose, if Writes needs that. */
 static int place_side_by_side(struct ui *ui, const struct table_needs *needs, struct rect r)
 {
 	struct map *map = MAP(ui);
-	struct tree_columns *c = &map->tree_columns;
-	const int room = r.w + 1 - DIVIDER_W - TREE_HARM_W;
-	const int spare_w = room - usual_table_width(needs), most_w = room - least_table_width(needs);
-	const int names_w = least(larger(spare_w, larger(USUAL_NAMES_W, ui->w / 6)),
-	                          larger(most_w, KEPT_NAMES_W));
 
-	fill_tree(ui, r.h, larger(spare_w, r.h >= ROOMY_H ? USUAL_NAMES_W : SHORT_NAMES_W));
-	*c = plan_tight_tree(ui, names_w, most_w + OVERDRAWN_W);
-	widen_tree(ui, c, place_table_beside(ui, needs, r));
+	plan_tree_beside(ui, *needs, r);
+	if (shown_sides(ui) && map->table.w < usual_table_width(needs))
+		map->tree_columns.harm_w = TREE_SIDE_W;
 	place_table_beside(ui, needs, r);
 	const int pane_y = r.y + share_rows_with_pane(ui, r);
 
@@ -231,8 +235,6 @@ static void place_parts(struct ui *ui, struct rect r)
 		y = larger(place_side_by_side(ui, &needs, whole), y);
 	else
 		y = larger(place_narrow_lists(ui, whole), y);
-	if (state_partitioned(ui->state))
-		widen_for_partition(&map->service_columns, &needs, map->table);
 	const int x = ui_is_narrow(ui) ? r.x : map->table.x + SERVICE_SIGN_W;
 
 	map->pane = (struct rect){x, y, r.x + r.w - x, r.y + r.h - y};
@@ -247,7 +249,7 @@ static bool are_parts_outdated(struct ui *ui, struct rect r)
 		hash_bytes(&r, sizeof(r)),
 		map->view.top,
 		hash_pair((uint32_t)map->view.names_w, (uint32_t)map->view.least_names_w),
-		state_partitioned(ui->state),
+		shown_sides(ui) != NULL,
 		map->is_on_services && ui_is_narrow(ui),
 		layout_has(&ui->layout, VIEW_DETAILS)};
 

@@ -7,7 +7,7 @@
  * replicas' states and the verdicts, asks for the forecasts, and proposes the first selection.
  *
  * The file and the window decide the layout, and keys change only what it says. So nothing that is
- * measured may depend on the selection or the state. Only a partition widens the quorum.
+ * measured may depend on the selection or the state. Only a partition changes columns.
  *
  * map_layout.c divides the screen, and tree_rows.c decides which domains are open. table_columns.c,
  * table_rows.c and table_cells.c plan the table, and tree_draw.c and table_draw.c draw the two
@@ -19,12 +19,11 @@
 #include "ui/view/view_p.h"
 
 enum {
-	LIST_FRAME_H = 2,     /* the headings and the foot */
-	TREE_HARM_W = 10,     /* the columns Stop and Lose, with a gap before them */
-	FOLD_SIGN_W = 2,      /* before the name of a domain */
-	SERVICE_SIGN_W = 1,   /* before the name of a service */
-	SHORTEST_LABEL_W = 9, /* a long verdict leaves this much of a name */
-	ROOMY_FOOT_H = 3,     /* a blank row, and two for the legend */
+	LIST_FRAME_H = 2,   /* the headings and the foot */
+	TREE_HARM_W = 10,   /* the columns Stop and Lose, with a gap before them */
+	TREE_SIDE_W = 5,    /* the column Side, which replaces them */
+	FOLD_SIGN_W = 2,    /* before the name of a domain */
+	SERVICE_SIGN_W = 1, /* before the name of a service */
 };
 
 /* Returns the rows of a list without its headings and its foot. */
@@ -105,24 +104,24 @@ void draw_tree(const struct ui *ui, struct grid *g);
 struct table_needs {
 	int names_w, least_names_w; /* with the second one, the names still differ */
 	int marks_w[STRIP_FORMS];
-	bool has_long_quorums, has_shards;
+	struct verdict_widths verdicts;
 };
 struct table_needs measure_table(const struct ui *ui);
-/* Return the width for one row of each service: at all, and with whole names and usual words. */
+/* Return the width for one row of each service: at all, and with whole names and marks. */
 int least_table_width(const struct table_needs *n);
 int usual_table_width(const struct table_needs *n);
 
 /* Sets the columns for a table in `r`. Returns the cells that only machines' names may need. */
 int plan_service_columns(struct service_columns *ret, const struct ui *ui,
                          const struct table_needs *n, struct rect r);
-/* Widens the marks and the quorum for a partition, and moves the columns after them. */
-void widen_for_partition(struct service_columns *c, const struct table_needs *n, struct rect r);
 /*
  * Return where the forecast of the selected step is: in the cells of the present, or after a
  * failure in a wide table, in a column of its own.
  */
 bool table_has_forecast_inside(const struct ui *ui);
 bool table_has_forecast_beside(const struct ui *ui);
+/* Returns the cells for the line about hidden services: below the rows, or below `next`. */
+int room_for_hidden_services(const struct ui *ui, bool is_beside);
 /* Adds " (6)" for a service with several shards. */
 void add_shards_of_service(struct strbuf *sb, const struct service *sv);
 
@@ -136,24 +135,26 @@ void order_service_rows(struct ui *ui, size_t room);
 /* Finds the shards of the rows on the screen, and what their cells tell. */
 void prepare_shown_services(struct ui *ui);
 
-struct placed_row {
-	struct verdict verdict; /* all that `own` would say with more room */
-	struct placed_verdict own, next;
-	bool has_next;
-	int end_before; /* the name, the marks and the quorum have to end here */
-	const char *quorum;
-	int quorum_x;
-};
-/* Returns the texts of the nth row on the screen. They belong to the arena. */
-struct placed_row place_service_row(struct arena *arena, const struct ui *ui, size_t nth);
+/* Return what a row has in its own columns, and in those beside them. The arena owns the texts. */
+struct verdict verdict_of_row(struct arena *arena, const struct ui *ui,
+                              const struct service_row *row);
+struct verdict next_verdict_of_row(struct arena *arena, const struct ui *ui,
+                                   const struct service_row *row);
 
-/* ---- table_draw.c, table_foot.c ---- */
+/* ---- hidden_services.c ---- */
+
+/*
+ * Adds a line that counts the services without a row by their harm, now or with `f` after a step.
+ * Sets the state of those that it names in `told`, unless that is NULL.
+ */
+void write_hidden_services(struct lines *ls, const struct ui *ui, const struct cached_forecast *f,
+                           int cells, struct told_of_service *told);
+
+/* ---- table_draw.c ---- */
 
 void draw_service_table(const struct ui *ui, struct grid *g);
 /* Returns the place of the mark at a cell of the screen, or NO_PLACE. */
 place_id place_in_table(const struct ui *ui, int x, int y);
-/* Completes the legend of the table's rows, and draws it below them. */
-void put_table_foot(const struct ui *ui, struct grid *g, struct legend *legend);
 
 /* ---- map_labels.c ---- */
 
@@ -167,8 +168,8 @@ enum text_style add_map_status(struct strbuf *sb, const struct ui *ui, const str
 const char *map_close_sign(const struct ui *ui, const struct tree_row *row);
 /* Explains the marks in the tree. */
 void put_legend_of_marks(const struct ui *ui, struct pen *p);
-/* Draws "↓ 5 more" if a list doesn't fit. */
-void put_scrolled_count(struct pen *p, const struct list *l);
+/* Adds an arrow for each end of a list that is scrolled away. */
+void sb_add_scroll_arrows(struct strbuf *sb, const struct list *l, bool ascii);
 
 /* ---- map_replicas.c ---- */
 

@@ -1,5 +1,7 @@
-/* table_draw - draws the headings, and a row for each service */
+/* table_draw - draws the headings, a row for each service, and the foot */
 #include "ui/view/map/map_p.h"
+
+#include <string.h>
 
 #include "base/text.h"
 #include "model/labels.h"
@@ -49,17 +51,20 @@ static void add_signs_of_service(struct strbuf *sb, const struct ui *ui,
 	sb_add(sb, row->is_uncertain ? "?" : "");
 }
 
-/* Draws "orders (6) !". The sign of a doubt can take the gap after it, so that it cuts no name. */
+/* Draws "orders (6) !". The sign of a doubt can take the gap before marks, and then cuts no name. */
 static void put_service_label(const struct ui *ui, struct pen *p, size_t at, struct legend *legend)
 {
 	const struct service_row *row = &MAP(ui)->services.at[at];
+	const struct service_columns *c = &MAP(ui)->service_columns;
 	const bool is_selected = row == map_selected_service(ui);
 	CLEANUP(sb_release) struct strbuf shards = {0}, signs = {0};
 
-	add_shards_of_service(&shards, &ui->m->services[row->service]);
+	if (c->counts_shards)
+		add_shards_of_service(&shards, &ui->m->services[row->service]);
 	add_signs_of_service(&signs, ui, row);
+	const int signs_w = c->marks.w ? signs.len > 0 : (int)signs.len;
 	CLEANUP(free_pointer)
-	char *name = name_service_row(ui, at, pen_room(p) - (int)shards.len - (signs.len > 0));
+	char *name = name_service_row(ui, at, pen_room(p) - (int)shards.len - signs_w);
 
 	if (is_selected) {
 		grid_put(p->g, p->x - 1, p->y, 1, STYLE_FOCUS, glyph(ui->ascii, GLYPH_SELECTED));
@@ -74,7 +79,7 @@ static void put_service_label(const struct ui *ui, struct pen *p, size_t at, str
 	pen_put(p, STYLE_AT_RISK, sb_text(&signs));
 	legend->has_weak_rows |= has_weak_sign(row);
 	legend->has_unknowns |= row->is_uncertain;
-	if (!legend->shards && row->now.nshards > 1)
+	if (!legend->shards && shards.len)
 		legend->shards = row->now.nshards;
 }
 
@@ -87,83 +92,106 @@ static int y_of_shown(const struct ui *ui, size_t nth)
 	return list_row_y(&map->service_list, rect_of_entries(map->table), map->service_list.top + nth);
 }
 
-/* Returns a pen for a cell, without the room that the row's verdict has taken. */
-static struct pen pen_in_column(const struct ui *ui, struct grid *g, enum map_column column, int y,
-                                const struct placed_row *row)
+static struct mark_strip fit_marks(const struct ui *ui, size_t nth)
 {
-	const struct rect r = MAP(ui)->service_columns.cells[column];
+	const struct service_columns *c = &MAP(ui)->service_columns;
 
-	return pen_at(g, r.x, y, larger(least(r.w, row->end_before - r.x), 0));
+	return fit_mark_strip(ui, MAP(ui)->shown.at[nth], c->marks_form, c->marks.w);
 }
 
-static struct mark_strip fit_marks(const struct ui *ui, size_t nth, int cells)
+static void put_marks(const struct ui *ui, struct grid *g, size_t nth, struct legend *legend)
 {
-	return fit_mark_strip(ui, MAP(ui)->shown.at[nth].shard, MAP(ui)->service_columns.marks_form,
-	                      cells);
+	const struct rect r = MAP(ui)->service_columns.marks;
+	struct pen p = pen_at(g, r.x, y_of_shown(ui, nth), r.w);
+	CLEANUP(mark_strip_release) struct mark_strip strip = fit_marks(ui, nth);
+
+	put_mark_strip(ui, &p, &strip);
+	legend_add_strip(legend, ui, MAP(ui)->shown.at[nth], &strip);
 }
 
 static void put_service_row(const struct ui *ui, struct grid *g, size_t nth, struct legend *legend)
 {
-	const struct map *map = MAP(ui);
-	const struct shown_shard *shown = &map->shown.at[nth];
+	const struct service_columns *c = &MAP(ui)->service_columns;
+	const size_t at = MAP(ui)->service_list.top + nth;
+	const struct service_row *row = &MAP(ui)->services.at[at];
 	const int y = y_of_shown(ui, nth);
 	CLEANUP(arena_release) struct arena arena = {0};
-	const struct placed_row row = place_service_row(&arena, ui, nth);
-	struct pen name = pen_in_column(ui, g, MAP_COLUMN_NAME, y, &row);
-	struct pen marks = pen_in_column(ui, g, MAP_COLUMN_MARKS, y, &row);
-	struct pen quorum = pen_at(g, row.quorum_x, y, text_cells(row.quorum));
-	CLEANUP(mark_strip_release) struct mark_strip strip = fit_marks(ui, nth, pen_room(&marks));
+	struct pen name = pen_at(g, c->name.x, y, c->name.w);
+	struct verdict v = verdict_of_row(&arena, ui, row);
 
-	put_service_label(ui, &name, map->service_list.top + nth, legend);
-	put_mark_strip(ui, &marks, &strip);
-	legend_add_strip(legend, ui, shown->shard, &strip);
-	pen_put(&quorum, shown->lacks_quorum ? STYLE_FAINT : style_of_quorum(&shown->now), row.quorum);
-	put_placed_verdict(g, y + map->service_columns.cells[MAP_COLUMN_STATE].y, &row.own);
-	put_placed_verdict(g, y, &row.next);
-}
-
-static void put_heading(const struct ui *ui, struct grid *g, enum map_column column,
-                        const char *title)
-{
-	const struct map *map = MAP(ui);
-	const struct rect r = map->service_columns.cells[column];
-
-	if (r.w && !r.y)
-		grid_put(g, r.x, map->table.y, map->table.x + map->table.w - r.x, STYLE_FAINT, title);
-}
-
-/* A long title begins earlier, in the blanks after "Quorum". Above two rows, it replaces that. */
-static void put_title_of_forecast(const struct ui *ui, struct grid *g, enum map_column column)
-{
-	const struct map *map = MAP(ui);
-	const struct rect *cells = map->service_columns.cells;
-	const int end = map->table.x + map->table.w;
-	const int first_x = cells[MAP_COLUMN_MARKS].x + (cells[column].y ? 0 : text_cells("Quorum  "));
-	CLEANUP(sb_release) struct strbuf title = {0};
-
-	add_forecast_title(&title, ui, end - (column == MAP_COLUMN_NEXT ? cells[column].x : first_x));
-	const int x = larger(least(cells[column].x, end - text_cells(sb_text(&title))), first_x);
-
-	grid_fill(g, x, map->table.y, end - x, STYLE_PLAIN, " ");
-	grid_put(g, x, map->table.y, end - x, STYLE_FOCUS, sb_text(&title));
+	put_service_label(ui, &name, at, legend);
+	if (c->marks.w)
+		put_marks(ui, g, nth, legend);
+	put_verdict_row(ui, g, y, &v, &c->now);
+	legend->has_partial_writes |= shown_sides(ui) && strstr(v.writes, "part");
+	if (!table_has_forecast_beside(ui))
+		return;
+	v = next_verdict_of_row(&arena, ui, row);
+	put_verdict_row(ui, g, y, &v, &c->next);
 }
 
 static void put_table_headings(const struct ui *ui, struct grid *g)
 {
-	const struct rect *cells = MAP(ui)->service_columns.cells;
+	const struct service_columns *c = &MAP(ui)->service_columns;
+	const int y = MAP(ui)->table.y;
 
-	put_heading(ui, g, MAP_COLUMN_NAME, "Service");
-	put_heading(ui, g, MAP_COLUMN_MARKS, "Quorum");
-	if (table_has_forecast_inside(ui)) {
-		put_title_of_forecast(ui, g, MAP_COLUMN_STATE);
-		return;
-	}
-	put_heading(ui, g, MAP_COLUMN_STATE, "Now");
-	if (cells[MAP_COLUMN_DATA].x + text_cells("Data") <= MAP(ui)->table.x + MAP(ui)->table.w)
-		put_heading(ui, g, MAP_COLUMN_DATA, "Data");
-	put_heading(ui, g, MAP_COLUMN_DETAIL, "Detail");
+	grid_put(g, c->name.x, y, c->name.w, STYLE_FAINT, "Service");
+	if (table_has_forecast_inside(ui))
+		put_forecast_headings(ui, g, y, &c->now);
+	else
+		put_verdict_headings(g, y, &c->now, "Now");
 	if (table_has_forecast_beside(ui))
-		put_title_of_forecast(ui, g, MAP_COLUMN_NEXT);
+		put_forecast_headings(ui, g, y, &c->next);
+}
+
+/* ---- its foot ---- */
+
+/* While the tree marks the replicas of a service, it shares the legend. */
+static void add_tree_to_legend(struct legend *legend, const struct ui *ui)
+{
+	const struct replica_tally marks = shows_replicas(ui) ? tally_of_marks(ui) :
+	                                                        (struct replica_tally){{0}};
+
+	for (enum replica_state state = 0; state < REPLICA_STATES; state++)
+		legend->states[state] |= marks.of[state] > 0;
+	if (MAP(ui)->tree.h && tree_shows_forecasts(ui))
+		legend_add_tree(legend, ui);
+}
+
+static void put_hidden_services(const struct ui *ui, struct grid *g, int y,
+                                const struct cached_forecast *f, bool is_beside)
+{
+	const int cells = room_for_hidden_services(ui, is_beside);
+	const int x = is_beside ? MAP(ui)->table.x + MAP(ui)->table.w - cells :
+	                          MAP(ui)->service_columns.name.x;
+	CLEANUP(lines_release) struct lines line = {0};
+
+	write_hidden_services(&line, ui, f, cells, NULL);
+	lines_put(&line, 0, g, (struct rect){x, y, cells, 1});
+}
+
+/* Without a row of its own, the legend gets what the hidden services leave of theirs. */
+static void put_table_foot(const struct ui *ui, struct grid *g, struct legend *legend)
+{
+	const struct map *map = MAP(ui);
+	const struct list *l = &map->service_list;
+	const struct cached_forecast *f = forecast_of_selection(ui);
+	const int end = larger(map->table.y + map->table.h, map->pane.h ? map->pane.y : 0);
+	const int y = least(list_row_y(l, rect_of_entries(map->table), list_end(l)), end - 1);
+	struct rect r = {map->table.x + map->table.w, least(y + 1, end - 1), 0, 1};
+	CLEANUP(lines_release) struct lines line = {0};
+
+	put_hidden_services(ui, g, y, table_has_forecast_inside(ui) ? f : NULL, false);
+	if (f && table_has_forecast_beside(ui))
+		put_hidden_services(ui, g, y, f, true);
+	for (; r.x > map->service_columns.name.x && grid_is_blank(g, r.x - 1, r.y, 1); r.x--)
+		r.w++;
+	if (r.x > map->service_columns.name.x)
+		r = (struct rect){r.x + 2, r.y, larger(r.w - 2, 0), 1};
+	add_tree_to_legend(legend, ui);
+	legend->names_shards = legend->has_worst_shards = true;
+	write_legend(&line, ui, legend, r.w, r.h);
+	lines_put(&line, 0, g, r);
 }
 
 void draw_service_table(const struct ui *ui, struct grid *g)
@@ -186,15 +214,12 @@ void draw_service_table(const struct ui *ui, struct grid *g)
 
 place_id place_in_table(const struct ui *ui, int x, int y)
 {
-	const struct rect r = MAP(ui)->service_columns.cells[MAP_COLUMN_MARKS];
+	const struct rect r = MAP(ui)->service_columns.marks;
 
 	for (size_t nth = 0; nth < MAP(ui)->shown.len && !ui->touch && MAP(ui)->table.h; nth++) {
-		CLEANUP(arena_release) struct arena arena = {0};
-
-		if (y != y_of_shown(ui, nth) || x < r.x)
+		if (y != y_of_shown(ui, nth) || x < r.x || x >= r.x + r.w)
 			continue;
-		const int cells = least(r.w, place_service_row(&arena, ui, nth).end_before - r.x);
-		CLEANUP(mark_strip_release) struct mark_strip strip = fit_marks(ui, nth, larger(cells, 0));
+		CLEANUP(mark_strip_release) struct mark_strip strip = fit_marks(ui, nth);
 
 		return place_in_mark_strip(ui, &strip, x - r.x);
 	}

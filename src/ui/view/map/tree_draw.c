@@ -1,12 +1,12 @@
 /* tree_draw - draws the topology: each domain's name, and its state or what its failure would do */
 #include "ui/view/map/map_p.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "base/text.h"
 #include "model/labels.h"
 #include "output/words/name_words.h"
+#include "output/words/quorum_words.h"
 
 enum { COUNT_W = 5, SHORTEST_LEVEL_W = 4, SHORTEST_NAME_W = 3, MEASURED_TREE_ROWS = 500 };
 
@@ -17,18 +17,6 @@ static const char *level_of_place(const struct model *m, place_id p)
 	if (p < m->ndomains)
 		return level_label(m, m->domains[p].level);
 	return str_text(m->strings, m->shared[p - m->ndomains].kind);
-}
-
-/* Returns the side of a partition, if a row is the topmost one that is all on that side; or 0. */
-static unsigned side_label_of(const struct ui *ui, place_id p)
-{
-	if (p >= ui->m->ndomains)
-		return 0;
-	const unsigned side = grid_side_of(ui, p);
-	const domain_id parent = domain_written_parent(ui->m, p);
-	const bool is_top = p == MAP(ui)->view.top || parent == ROOT;
-
-	return is_top || grid_side_of(ui, parent) != side ? side : 0;
 }
 
 /* Any replica with a rule of anti-affinity may turn out to be too close to another. */
@@ -94,7 +82,7 @@ static const char *sign_before_name(const struct ui *ui, const struct tree_row *
 
 bool tree_shows_forecasts(const struct ui *ui)
 {
-	return !shows_replicas(ui) && !ui->lasting.forecasts_hidden;
+	return !shows_replicas(ui) && !ui->lasting.forecasts_hidden && !shown_sides(ui);
 }
 
 /* Returns whether a failure stops no further service, but fails requests of some. */
@@ -172,6 +160,22 @@ void legend_add_tree(struct legend *legend, const struct ui *ui)
 
 /* ---- rows ---- */
 
+/* Draws the side of a domain, or "1,2" for one that is divided. A shared domain has none. */
+static void put_sides(const struct ui *ui, struct pen p, place_id place)
+{
+	const uint16_t *sides = shown_sides(ui);
+	CLEANUP(sb_release) struct strbuf text = {0};
+	uint64_t found = 0;
+
+	if (place >= ui->m->ndomains)
+		return;
+	for (domain_id d = place; d < ui->m->domains[place].end;
+	     d = sides[d] ? ui->m->domains[d].end : d + 1)
+		found |= sides[d] ? (uint64_t)1 << (sides[d] - 1) : 0;
+	sb_add_side_numbers(&text, found);
+	pen_put(&p, STYLE_KEY, (int)text.len <= pen_room(&p) ? sb_text(&text) : "many");
+}
+
 /* Below a failed domain, the state is only a colored word. */
 static void put_state_or_forecast(const struct ui *ui, struct pen p, const struct tree_row *row)
 {
@@ -181,6 +185,10 @@ static void put_state_or_forecast(const struct ui *ui, struct pen p, const struc
 
 	if (shows_replicas(ui) && put_replica_marks(ui, word, row))
 		return;
+	if (shown_sides(ui) && !shows_replicas(ui) && status.mark == MARK_NONE) {
+		put_sides(ui, word, row->place);
+		return;
+	}
 	const enum text_style style = add_map_status(&text, ui, row, pen_room(&word));
 
 	if (text.len)
@@ -202,21 +210,7 @@ static enum text_style style_of_tree_name(const struct ui *ui, const struct tree
 	return row->is_open ? STYLE_STRONG : STYLE_PLAIN;
 }
 
-/*
- * Draws " [1]" in the blank cells before the next text, if they suffice. "[2] +1" would read as one
- * cell, so the label has another style than a count, and gives up the blank after its name first.
- */
-static void put_side_label(struct pen p, unsigned side, bool precedes_count)
-{
-	char label[16];
-	const int cells = snprintf(label, sizeof(label), "[%u]", side);
-
-	p.x += grid_is_blank(p.g, p.x, p.y, cells + 2 + precedes_count);
-	if (grid_is_blank(p.g, p.x, p.y, cells + 1))
-		grid_put(p.g, p.x, p.y, cells, STYLE_KEY, label);
-}
-
-/* Draws "zone-a! [1]". */
+/* Draws "zone-a!". */
 static void put_tree_name(const struct ui *ui, struct pen p, const struct tree_row *row)
 {
 	const struct domain_status status = domain_status_of(ui, row->place);
@@ -227,8 +221,6 @@ static void put_tree_name(const struct ui *ui, struct pen p, const struct tree_r
 	pen_put(&p, style_of_tree_name(ui, row, is_down),
 	        place_label_in(ui->m, row->place, cells, ui->ascii));
 	pen_put(&p, STYLE_AT_RISK, is_down ? "" : map_close_sign(ui, row));
-	if (side_label_of(ui, row->place))
-		put_side_label(p, side_label_of(ui, row->place), status.origin == ORIGIN_NONE);
 }
 
 static void put_tree_row(const struct ui *ui, struct pen p, const struct tree_row *row)
@@ -314,7 +306,10 @@ static void put_tree_headings(const struct ui *ui, struct grid *g, struct rect r
 	if (has_forecasts)
 		grid_put(g, harm_x + 1, r.y, c->harm_w, STYLE_FAINT, "Stop Lose");
 	else if (shows_replicas(ui))
-		grid_put(g, harm_x + 1, r.y, c->harm_w, STYLE_FAINT, "Replicas");
+		grid_put(g, harm_x + 1, r.y, c->harm_w, STYLE_FAINT,
+		         c->harm_w < TREE_HARM_W ? "Has" : "Replicas");
+	else if (shown_sides(ui))
+		grid_put(g, harm_x + 1, r.y, c->harm_w, STYLE_FAINT, "Side");
 }
 
 /*
@@ -358,30 +353,28 @@ static void add_fitting_levels(struct strbuf *sb, const struct ui *ui, int cells
 	}
 }
 
-static bool has_numbered_sides(const struct ui *ui)
+static void put_hidden_domains(const struct ui *ui, struct pen *p)
 {
-	const struct map *map = MAP(ui);
+	const struct list *l = &MAP(ui)->list;
+	CLEANUP(sb_release) struct strbuf arrows = {0};
 
-	for (size_t i = map->list.top; i < list_end(&map->list); i++)
-		if (side_label_of(ui, map->rows.at[i].place))
-			return true;
-	return false;
+	if (l->n <= l->rows)
+		return;
+	sb_add_scroll_arrows(&arrows, l, ui->ascii);
+	pen_putf(p, STYLE_FAINT, "%s %zu more  ", sb_text(&arrows), l->n - l->rows);
 }
 
 static void put_tree_foot(const struct ui *ui, struct pen p)
 {
 	CLEANUP(sb_release) struct strbuf levels = {0};
 
-	put_scrolled_count(&p, &MAP(ui)->list);
-	pen_skip(&p, MAP(ui)->list.n > MAP(ui)->list.rows ? 2 : 0);
+	put_hidden_domains(ui, &p);
 	if (shows_replicas(ui))
 		put_marks_out_of_view(ui, &p);
 	if (!MAP(ui)->table.h && shows_replicas(ui))
 		put_legend_of_marks(ui, &p);
 	else if (!MAP(ui)->table.h)
 		pen_putf(&p, STYLE_KEY, "%s services  ", ui->ascii ? "->" : "→");
-	if (has_numbered_sides(ui))
-		pen_hint(&p, "[1] = side 1  ");
 	if (MAP(ui)->tree_columns.level_w)
 		return;
 	add_fitting_levels(&levels, ui, pen_room(&p) - 1);

@@ -141,16 +141,17 @@ static void put_matrix_cell(const struct ui *ui, struct pen upper, struct verdic
 	const bool has_state = *v.state.word;
 	CLEANUP(arena_release) struct arena arena = {0};
 
-	state.data = data.state = (struct cell_text){"", ""};
+	state.data = data.state = cell_text_of("");
 	if (v.is_data_forecast && !v.is_state_forecast) {
 		state.state.word = TEXT(&arena, sb_add_as_forecast, v.state.word);
 		state.state.detailed = TEXT(&arena, sb_add_as_forecast, v.state.detailed);
+		state.state.brief = TEXT(&arena, sb_add_as_forecast, v.state.brief);
 		state.state_style = STYLE_FAINT;
 		state.is_state_forecast = true;
 	}
 	state.is_data_forecast = data.is_state_forecast = data.is_data_forecast = false;
 	if (!*v.data.word && v.pause) {
-		data.data = (struct cell_text){v.pause, v.pause};
+		data.data = cell_text_of(v.pause);
 		data.data_style = STYLE_FAINT;
 		data.ndetails = 0;
 	}

@@ -28,7 +28,7 @@ static void add_subject_of_step(struct strbuf *sb, const struct ui *ui, int cell
 		sb_add(sb, sb_text(&names));
 }
 
-/* Returns the last words of the title, which can go on a second row. */
+/* Returns the last words of the title. */
 static const char *verb_of_step(const struct ui *ui)
 {
 	if (ui->step.typed)
@@ -55,27 +55,16 @@ void add_forecast_title(struct strbuf *sb, const struct ui *ui, int cells)
 	sb_addf(sb, " %s", verb_of_step(ui));
 }
 
-/* A title that needs the room begins in the row above, or else in the blanks after "Quorum". */
-void put_forecast_title(const struct ui *ui, struct grid *g)
+void put_forecast_headings(const struct ui *ui, struct grid *g, int y,
+                           const struct verdict_columns *c)
 {
-	const struct grid_layout *l = &REPLICAS(ui)->layout;
-	const int x = l->verdicts[VERDICT_FORECAST].x, w = l->verdicts[VERDICT_FORECAST].w;
-	const int y = l->lines_y - 1;
+	const struct rect state = c->at[VERDICT_STATE];
+	const int x = state.y ? 1 : state.x; /* above two rows, it replaces "Service" */
+	const int cells = (state.y ? c->at[VERDICT_UP].x - 1 : g->w) - x;
 	CLEANUP(sb_release) struct strbuf title = {0};
-	int earliest = x;
 
-	add_forecast_title(&title, ui, UI_MAX_W);
-	const int lacking = larger(text_cells(sb_text(&title)) - w, 0);
-
-	sb_clear(&title);
-	if (lacking && y > l->r.y) {
-		add_start_of_title(&title, ui, w);
-		grid_put(g, x, y - 1, w, STYLE_FOCUS, sb_text(&title));
-		grid_put(g, x, y, w, STYLE_FOCUS, verb_of_step(ui));
-		return;
-	}
-	while (earliest > x - lacking && grid_is_blank(g, earliest - 3, y, 3))
-		earliest--;
-	add_forecast_title(&title, ui, x + w - earliest);
-	grid_put(g, earliest, y, x + w - earliest, STYLE_FOCUS, sb_text(&title));
+	add_forecast_title(&title, ui, cells);
+	grid_fill(g, x, y, cells, STYLE_PLAIN, " ");
+	put_verdict_headings(g, y, c, NULL);
+	grid_put(g, x, y, cells, STYLE_FOCUS, sb_text(&title));
 }

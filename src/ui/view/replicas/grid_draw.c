@@ -3,20 +3,6 @@
 #include "ui/view/edit/edit_p.h"
 #include "ui/view/replicas/replicas_p.h"
 
-static void put_verdicts(const struct ui *ui, struct grid *g, const struct shown_line *line, int y)
-{
-	const struct replicas *v = REPLICAS(ui);
-	CLEANUP(arena_release) struct arena arena = {0};
-	const struct placed_line p = place_line(&arena, ui, line);
-	/* before a write is decided, the class is still to guess */
-	const bool is_plain = !is_of_one_service(line) || v->picture.beat == BEAT_PROPOSE;
-
-	grid_put(g, v->layout.verdicts[VERDICT_QUORUM].x, y, text_cells(p.quorum),
-	         is_plain ? STYLE_PLAIN : style_of_quorum(snapshot_of_line(v, line)), p.quorum);
-	put_placed_verdict(g, y, &p.now);
-	put_placed_verdict(g, y, &p.forecast);
-}
-
 /* Highlights the columns below the selected header. */
 static void select_columns(const struct ui *ui, struct grid *g, int y)
 {
@@ -62,7 +48,7 @@ static void put_line(const struct ui *ui, struct grid *g, size_t at, int y)
 	if (has_own_rows(line))
 		put_cells(ui, g, at, y);
 	if (line->kind != LINE_HEADING)
-		put_verdicts(ui, g, line, y + v->layout.plan.is_stacked);
+		put_verdicts_of_line(ui, g, line, y + v->layout.plan.is_stacked);
 }
 
 static void put_lines(const struct ui *ui, struct grid *g, int end)

@@ -1,6 +1,7 @@
 /* grid_forecasts - what the grid asks the cache of forecasts: a change for each of its rows */
 #include "ui/view/replicas/replicas_p.h"
 
+#include "engine/network/partition_sides.h"
 #include "output/words/damage_words.h"
 #include "output/words/loss_lines.h"
 #include "output/words/outcome_text.h"
@@ -42,12 +43,31 @@ static void add_harmless_count(struct strbuf *sb, const struct ui *ui,
 		sb_add(sb, "a problem would remain");
 }
 
+/* Finds the quorum of each row of the grid after the step. */
+static void foresee_quorums(struct cached_forecast *ret, const struct ui *ui,
+                            const struct forecast *f, const struct outcome_table *then)
+{
+	const struct side_clients clients = side_clients_of(then->model, then->sides);
+	const struct replica_table *t = &then->replicas;
+
+	ret->sides = clients.n ? partition_sides_find(f->then, NULL, 0) : NULL;
+	ret->quorums = xcalloc(ret->nchanges + 1, sizeof(*ret->quorums));
+	for (uint32_t shard = 0; shard < ui->m->nshards; shard++) {
+		if (!service_change_of_shard(f, shard))
+			continue;
+		struct row_quorum own = quorum_of_row(t, &t->rows.at[t->row_of[shard]]);
+
+		own.shard = shard;
+		side_writes_add_shard(&own.writes, f->then, &clients, shard);
+		row_quorum_merge(&ret->quorums[REPLICAS(ui)->table.row_of[shard]], &own);
+	}
+}
+
 static void explain_step(struct cached_forecast *ret, const struct ui *ui, const struct forecast *f)
 {
 	struct document *doc = &ret->answer;
 	CLEANUP(outcome_table_release) struct outcome_table then;
 	CLEANUP(sb_release) struct strbuf count = {0};
-	CLEANUP(free_pointer) unknown_bits *doubts = NULL;
 
 	make_outcome_table(&then, ui, f->then, doc);
 	CLEANUP(free_pointer) shard_flags *added = xcalloc(then.lines.len + 1, sizeof(*added));
@@ -68,8 +88,9 @@ static void explain_step(struct cached_forecast *ret, const struct ui *ui, const
 	document_add_damage_lines(doc, &then, added);
 	document_add_loss_condition(doc, ret->counts.of[DAMAGE_MAY_LOSE] ? PENDING_LOSS_FLAGS : 0,
 	                            f->then);
-	ret->is_uncertain = add_unknown_lines(doc, &then, &doubts);
-	find_harm_causes(&then, added, doubts, ret->causes);
+	ret->is_uncertain = add_unknown_lines(doc, &then, NULL);
+	find_harm_causes(&then, added, ret->causes);
+	foresee_quorums(ret, ui, f, &then);
 	ARRAY_EACH(causes, ret->causes, CAUSE_FORMS)
 		document_add_longest_pauses(causes, &then);
 	if (ret->is_uncertain && !damage_count_kinds(&ret->damage))

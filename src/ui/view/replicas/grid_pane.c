@@ -111,7 +111,6 @@ static void name_step(struct pane *p, struct strbuf *sentence, const struct ui *
 	CLEANUP(sb_release) struct strbuf step = {0};
 
 	add_forecast_title(&step, ui, follows_present ? p->width - 3 : UI_MAX_W);
-	p->cuts_facts |= follows_present && room > 0;
 	if (!p->title.len) {
 		sb_add(&p->title, sb_text(&step));
 	} else if (!follows_present) {
@@ -275,7 +274,7 @@ static void describe_service(struct pane *p, struct briefing *b, const struct ui
 	else
 		add_selected_replica(&p->title, ui, &line);
 	brief_placement(b, ui, &line);
-	brief_quorum(b, ui, row_of_line(REPLICAS(ui), &line)->first);
+	brief_quorum(b, ui, row ? row->quorum : quorum_of_line(ui, &line));
 	brief_shard(b, ui, row_of_line(REPLICAS(ui), &line)->first);
 	document_add_weak_spots_of_line(&findings, ui, &line);
 	add_fix_and_unknowns(&findings, ui, &line);
@@ -358,7 +357,7 @@ static void describe_failure(struct pane *p, const struct ui *ui, int rows)
 		return;
 	}
 	add_forecast_title(&p->title, ui, UI_MAX_W);
-	if (ui->domains == VIEW_MAP && (int)damage_count_kinds(&f->damage) < rows) {
+	if (ui->domains == VIEW_MAP) {
 		describe_causes(p, ui, brief_future_causes, rows);
 		return;
 	}
@@ -504,7 +503,6 @@ static void write_whole_pane(struct pane *p, const struct ui *ui)
 {
 	const bool is_present = is_about_present(ui);
 	const bool has_weak_spots_first = !is_present && is_all_healthy(ui) && ui->requirements.missed;
-	CLEANUP(briefing_release) struct briefing quorums = {.topics = {0}};
 
 	if (is_present || (!is_all_healthy(ui) && has_damage(ui)))
 		write_present(p, ui);
@@ -522,9 +520,6 @@ static void write_whole_pane(struct pane *p, const struct ui *ui)
 	}
 	if (!has_weak_spots_first)
 		write_weak_spots(p, ui);
-	if (ui->domains == VIEW_MAP)
-		brief_hidden_quorums(&quorums, ui);
-	pane_add_briefing(p, &quorums, WHOLE_PANE);
 }
 
 void write_grid_pane(struct ui *ui, int width, int rows)
@@ -532,7 +527,6 @@ void write_grid_pane(struct ui *ui, int width, int rows)
 	struct pane *p = &REPLICAS(ui)->pane;
 
 	pane_begin(p, width);
-	p->cuts_facts = !is_detour(ui);
 	p->labels = rows == WHOLE_PANE ? NULL : ui->m;
 	p->ascii = ui->ascii;
 	if (move_is_pending(ui))

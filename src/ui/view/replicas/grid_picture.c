@@ -140,8 +140,6 @@ static void draw_picture(struct ui *ui, struct grid *table)
 	state_report_update(ui);
 	if (!lay_out_slide_picture(ui))
 		return;
-	if (v->picture.is_asking) /* they keep their room, so that the answer moves nothing */
-		v->layout.verdicts[VERDICT_NOW].w = v->layout.verdicts[VERDICT_DATA].w = 0;
 	r.h = v->layout.pane.y;
 	grid_reset(table, r.w + 2, r.h);
 	draw_grid(ui, table, r, false);

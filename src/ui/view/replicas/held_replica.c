@@ -147,16 +147,17 @@ static void put_state_after(const struct ui *ui, struct grid *g, int y)
 {
 	const struct grid_layout *l = &REPLICAS(ui)->layout;
 	const struct edit_preview *preview = preview_of_edit(ui, &ui->pending_move.edit);
-	const int quorum_w = l->verdicts[VERDICT_QUORUM].w, x = l->verdicts[VERDICT_NOW].x;
-	struct pen below = pen_at(g, x, l->drop_y, g->w - x);
+	struct pen below = pen_at(g, l->now.at[VERDICT_STATE].x, l->drop_y,
+	                          g->w - l->now.at[VERDICT_STATE].x);
+	CLEANUP(arena_release) struct arena arena = {0};
 
 	if (!preview || !preview->nfacts)
 		return;
 	const struct compared_fact *now = &preview->facts[0];
+	struct verdict after = verdict_of_text(now->after, now->style);
 
-	grid_put(g, l->verdicts[VERDICT_QUORUM].x, y, quorum_w, STYLE_PLAIN,
-	         text_cells(preview->quorum) <= quorum_w ? preview->quorum : preview->up);
-	grid_put(g, x, y, g->w - x, now->style, now->after);
+	verdict_set_figures(&after, &arena, preview->quorum);
+	put_present_of_line(ui, g, y, &after);
 	if (strcmp(now->before, now->after) != 0 && !l->plan.is_stacked && l->drop_y < l->pane.y)
 		pen_hint(&below, "was %s", now->before);
 }

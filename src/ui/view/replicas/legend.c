@@ -98,6 +98,9 @@ static void add_line_to_legend(struct legend *legend, const struct ui *ui,
 	legend_add_cells(legend, ui, line);
 	if (!legend->shards && line->nshards > 1 && line->kind != LINE_SINGLES)
 		legend->shards = line->nshards;
+	const struct side_writes writes = quorum_of_line(ui, line).writes;
+
+	legend->has_partial_writes |= (writes.accepting & writes.refusing) != 0;
 	legend->has_weak_rows |= line->is_weak;
 	legend->has_unknowns |= is_line_uncertain(ui, line);
 }
@@ -119,12 +122,13 @@ static const char *legend_word(const struct legend *legend, enum replica_state s
 }
 
 /* In too few rows, the signs that are easiest to guess are left out first. */
-enum sign_rank { SIGN_OBVIOUS, SIGN_NUMBER, SIGN_ROLE, SIGN_WARNING, SIGN_FAILURE };
+enum sign_rank { SIGN_OBVIOUS, SIGN_NUMBER, SIGN_ROLE, SIGN_WARNING, SIGN_FAILURE, SIGN_SIDE };
 
 struct legend_entry {
 	enum sign_rank rank;
 	enum text_style style;
 	const char *sign, *word;
+	bool is_shown;
 };
 struct legend_writer {
 	VEC(struct legend_entry) entries;
@@ -135,7 +139,7 @@ static void put_ranked(struct legend_writer *w, enum sign_rank rank, enum text_s
                        const char *sign, const char *word)
 {
 	vec_push(&w->entries, (struct legend_entry){rank, style, arena_strdup(&w->arena, sign),
-	                                            arena_strdup(&w->arena, word)});
+	                                            arena_strdup(&w->arena, word), false});
 }
 
 static void put_entry(struct legend_writer *w, enum text_style style, const char *sign,
@@ -152,6 +156,8 @@ static int flow_entries(const struct legend_writer *w, struct lines *ls, int wid
 	VEC_EACH(entry, &w->entries) {
 		const int cells = text_cells(entry->sign) + 1 + text_cells(entry->word);
 
+		if (!entry->is_shown)
+			continue;
 		if (x + cells > width)
 			x = 0;
 		rows += !x;
@@ -166,14 +172,16 @@ static int flow_entries(const struct legend_writer *w, struct lines *ls, int wid
 	return rows;
 }
 
-static void drop_easiest_entry(struct legend_writer *w)
+/* Shows the entries that fit, from the highest rank down. */
+static void choose_entries(struct legend_writer *w, int width, int rows)
 {
-	const struct legend_entry *easiest = w->entries.at;
-
-	VEC_EACH(entry, &w->entries)
-		if (entry->rank < easiest->rank)
-			easiest = entry;
-	VEC_KEEP(entry, &w->entries, entry != easiest);
+	for (int rank = SIGN_SIDE; rank >= SIGN_OBVIOUS; rank--)
+		VEC_EACH(entry, &w->entries) {
+			if ((int)entry->rank != rank)
+				continue;
+			entry->is_shown = true;
+			entry->is_shown = flow_entries(w, NULL, width) <= rows;
+		}
 }
 
 static enum sign_rank rank_of_state(enum replica_state state)
@@ -239,6 +247,15 @@ static void put_signs_of_cuts(struct legend_writer *w, const struct ui *ui, stru
 	put_entry(w, STYLE_AT_RISK, sb_text(&sign), sb_text(&word));
 }
 
+/* The grid has no tree that shows the sides. */
+static void put_names_of_sides(struct legend_writer *w, const struct ui *ui)
+{
+	VEC_EACH(line, &ui->report.causes->lines)
+		if (line->label == LABEL_SIDES)
+			put_ranked(w, SIGN_SIDE, STYLE_PLAIN,
+			           arena_printf(&w->arena, "side %s:", line->subject), line->text);
+}
+
 static void put_signs_of_lines(struct legend_writer *w, const struct ui *ui,
                                const struct legend *legend)
 {
@@ -248,6 +265,10 @@ static void put_signs_of_lines(struct legend_writer *w, const struct ui *ui,
 		put_entry(w, STYLE_AT_RISK, partition_line(ui), "partition");
 	else if (state_partitioned(ui->state) && !legend->has_worst_shards)
 		put_signs_of_cuts(w, ui, legend->cuts);
+	if (shown_sides(ui) && !legend->has_worst_shards)
+		put_names_of_sides(w, ui);
+	if (legend->has_partial_writes)
+		put_ranked(w, SIGN_SIDE, STYLE_PLAIN, "part", "= only some writes");
 	if (legend->has_writes)
 		put_entry(w, STYLE_STRONG, "#N", "last write");
 	if (legend->has_spans)
@@ -285,8 +306,7 @@ void write_legend(struct lines *ls, const struct ui *ui, const struct legend *le
 			put_entry(&w, STYLE_AT_RISK, strain_signs[strain], strain_words[strain]);
 	put_signs_of_lines(&w, ui, legend);
 	VEC_KEEP(entry, &w.entries, text_cells(entry->sign) + 1 + text_cells(entry->word) <= width);
-	while (w.entries.len && flow_entries(&w, NULL, width) > rows)
-		drop_easiest_entry(&w);
+	choose_entries(&w, width, rows);
 	flow_entries(&w, ls, width);
 	vec_free(&w.entries);
 	arena_release(&w.arena);

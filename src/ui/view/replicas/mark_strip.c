@@ -252,7 +252,8 @@ int usual_strip_width(const struct model *m, uint32_t shard, enum strip_form for
 		if (form == STRIP_NAMED && names_w < UI_MAX_W)
 			names_w += 1 + text_cells(name_of_machine(m, form, shard_places(m, shard)[i]));
 	}
-	const int w = (form == STRIP_SPACED ? 2 * n - 1 : n) + (nvoters && nvoters < n);
+	const int w = (form == STRIP_SPACED ? 2 * n - 1 : n) +
+	              (form != STRIP_PACKED && nvoters && nvoters < n);
 
 	if (form == STRIP_NAMED)
 		return 3 * n - 2 + names_w;

@@ -14,12 +14,17 @@ static bool are_columns_connected(const struct ui *ui, domain_id a, domain_id b)
 	return state_connected(ui->state, cut_domain_of(ui->m, a), cut_domain_of(ui->m, b));
 }
 
+static bool is_column_up(const struct ui *ui, domain_id d)
+{
+	return !state_gone(ui->state, cut_domain_of(ui->m, d));
+}
+
 /* Returns a column that is up and reaches both `a` and `b`, or NO_DOMAIN. */
 static domain_id find_bridging_column(const struct ui *ui, domain_id a, domain_id b)
 {
 	VEC_EACH(d, &REPLICAS(ui)->columns.all)
-		if (*d != NO_DOMAIN && !state_gone(ui->state, cut_domain_of(ui->m, *d)) &&
-		    are_columns_connected(ui, a, *d) && are_columns_connected(ui, b, *d))
+		if (*d != NO_DOMAIN && is_column_up(ui, *d) && are_columns_connected(ui, a, *d) &&
+		    are_columns_connected(ui, b, *d))
 			return *d;
 	return NO_DOMAIN;
 }
@@ -35,7 +40,8 @@ static bool begins_other_side(const struct ui *ui, const place_list *side, domai
 
 		if (bridge == NO_DOMAIN)
 			return true;
-		*cuts = (struct column_cuts){cuts->has_wall, {*earlier, d}, bridge};
+		if (is_column_up(ui, *earlier) && is_column_up(ui, d))
+			*cuts = (struct column_cuts){cuts->has_wall, {*earlier, d}, bridge};
 	}
 	return false;
 }

@@ -4,29 +4,30 @@
  */
 #include "ui/view/replicas/replicas_p.h"
 
-#include <string.h>
-
 #include "base/text.h"
 #include "output/lesson/beat_words.h"
 
 enum {
 	MAX_FITTED_COLUMNS = 40,
-	USUAL_NOW_W = 14, /* the answer to a question rarely needs more, so it moves nothing */
-	FULL_QUORUM_W = 23,
-	LOSS_IN_NOW_W = 8, /* what a loss adds to the column Now */
+	USUAL_NOW_W = 9, /* the answer to a question rarely needs more, so it moves nothing */
 	MAX_PADDING = 4,
 };
 
 struct picture_widths {
-	int columns[MAX_FITTED_COLUMNS], verdicts[VERDICT_COLUMNS];
-	int whole_now; /* with which Now has room for every loss that it has to tell */
+	int columns[MAX_FITTED_COLUMNS];
+	struct verdict_widths verdicts;
 	int left; /* cells; negative if it doesn't fit */
 };
+
+static int width_of_header(const struct ui *ui, domain_id d)
+{
+	return header_width(ui, d, REPLICAS(ui)->layout.plan.header_form);
+}
 
 static int width_of_content(const struct ui *ui, uint32_t column, enum cell_form form)
 {
 	const struct replicas *v = REPLICAS(ui);
-	int w = header_width(ui, v->columns.all.at[column], HEADER_FULL);
+	int w = width_of_header(ui, v->columns.all.at[column]);
 
 	for (size_t i = v->list.top; i < list_end(&v->list); i++)
 		w = larger(w, cell_width(ui, &v->lines.at[i], column, form));
@@ -43,7 +44,7 @@ static void fit_upper_headers(const struct ui *ui, uint32_t column, int *widths)
 
 		if (d == NO_DOMAIN || v->columns.of[d].last != column)
 			continue;
-		int missing = header_width(ui, d, HEADER_FULL) + 1;
+		int missing = width_of_header(ui, d) + 1;
 
 		for (uint32_t i = v->columns.of[d].first; i <= column; i++)
 			missing -= widths[i];
@@ -60,35 +61,33 @@ static void measure_fitted_columns(const struct ui *ui, enum cell_form form, int
 	}
 }
 
-/* Sets the cells of the longest texts, with a gap after all but the last. */
-static void measure_verdicts(struct picture_widths *p, const struct ui *ui, bool has_data)
+/* A slide has no forecasts, so its verdicts are only as wide as their short forms. */
+static struct verdict_widths measure_verdicts(const struct ui *ui)
 {
 	const struct replicas *v = REPLICAS(ui);
-	int *quorum = &p->verdicts[VERDICT_QUORUM], *now = &p->verdicts[VERDICT_NOW];
-	int *data = &p->verdicts[VERDICT_DATA];
+	struct verdict_widths w = {.of = {[VERDICT_UP] = text_cells("1/3"),
+	                                  [VERDICT_NEED] = text_cells("1/3"),
+	                                  [VERDICT_STATE] = USUAL_NOW_W,
+	                                  [VERDICT_DATA] = text_cells("Data")},
+	                           .gap = 1};
 
-	*quorum = narrowest_quorum(ui);
-	*now = larger(USUAL_NOW_W, text_cells("WAITS FOR ") + v->layout.plan.awaited_w);
-	*data = has_data ? DATA_W : 0;
 	for (size_t i = v->list.top; i < list_end(&v->list); i++) {
 		CLEANUP(arena_release) struct arena arena = {0};
-		const struct verdict verdict = verdict_of_line(&arena, ui, &v->lines.at[i], has_data);
-		const int state_w = text_cells(verdict.state.word), data_w = text_cells(verdict.data.word);
-		const bool shares_now = data_w && !has_data;
+		const struct verdict one = verdict_of_line(&arena, ui, &v->lines.at[i]);
+		const char *const texts[VERDICT_COLUMNS] = {shown_sides(ui) ? one.writes : NULL, one.up,
+		                                            one.need, one.state.brief, one.data.word};
 
-		*quorum = larger(*quorum,
-		                 text_cells(quorum_of_line(&arena, ui, &v->lines.at[i], UI_MAX_W)) + 1);
-		*now = larger(*now,
-		              state_w + (shares_now ? text_cells(ui->ascii ? ", ..." : ", …") : has_data));
-		*data = larger(*data, has_data ? data_w : 0);
-		p->whole_now = larger(p->whole_now, shares_now ? state_w + text_cells(", ") + data_w : 0);
+		for (enum verdict_column c = 0; c < VERDICT_COLUMNS; c++)
+			w.of[c] = larger(w.of[c], texts[c] ? text_cells(texts[c]) : 0);
 	}
+	if (shown_sides(ui))
+		w.of[VERDICT_WRITES] = larger(w.of[VERDICT_WRITES], text_cells("Writes"));
 	if (v->picture.beat)
-		*now = BEAT_RESULT_W;
+		w.of[VERDICT_STATE] = BEAT_RESULT_W - 1 - w.of[VERDICT_DATA];
+	return w;
 }
 
-static struct picture_widths measure_picture(const struct ui *ui, enum cell_form form,
-                                             bool has_data)
+static struct picture_widths measure_picture(const struct ui *ui, enum cell_form form)
 {
 	const struct grid_layout *l = &REPLICAS(ui)->layout;
 	struct picture_widths p = {.left = l->r.w + 1 - l->plan.names_w};
@@ -98,9 +97,8 @@ static struct picture_widths measure_picture(const struct ui *ui, enum cell_form
 		p.left -= *w;
 	if (l->plan.is_stacked)
 		return p;
-	measure_verdicts(&p, ui, has_data);
-	ARRAY_EACH(w, p.verdicts, VERDICT_COLUMNS)
-		p.left -= *w;
+	p.verdicts = measure_verdicts(ui);
+	p.left -= verdict_cells(&p.verdicts) - 1;
 	return p;
 }
 
@@ -118,30 +116,32 @@ static void widen_all(struct picture_widths *p, int *widths, size_t n, int more)
 static void make_room_for_signs(struct picture_widths *p, const struct ui *ui, size_t ncolumns)
 {
 	for (size_t i = 0; i < ncolumns; i++) {
-		const int name_w = header_width(ui, REPLICAS(ui)->columns.all.at[i], HEADER_FULL);
+		const int name_w = width_of_header(ui, REPLICAS(ui)->columns.all.at[i]);
 
 		widen_all(p, &p->columns[i], 1, name_w + STATE_SIGN_W + 1 - p->columns[i]);
 	}
 }
 
+/* With the usual widths, no step moves a column. */
 static void spend_left_cells(struct picture_widths *p, const struct ui *ui, size_t ncolumns)
 {
-	int *quorum = &p->verdicts[VERDICT_QUORUM], *now = &p->verdicts[VERDICT_NOW];
+	const bool has_verdicts = verdict_cells(&p->verdicts) > 0;
+	const bool has_state = has_verdicts && !REPLICAS(ui)->picture.beat;
 
-	widen_all(p, now, p->verdicts[VERDICT_DATA] > 0, 1);
-	widen_all(p, now, *now > 0, least(p->whole_now - *now, p->left));
-	widen_all(p, quorum, *quorum > 0, 1);
+	widen_verdict_column(&p->verdicts, VERDICT_DATA, has_state ? DATA_W : 0, &p->left);
+	widen_verdict_column(&p->verdicts, VERDICT_STATE, has_state ? STATE_W : 0, &p->left);
 	make_room_for_signs(p, ui, ncolumns);
-	widen_all(p, now, p->verdicts[VERDICT_DATA] > 0, 1);
-	widen_all(p, now, *now > 0 && !REPLICAS(ui)->picture.beat, larger(USUAL_VERDICT_W - *now, 2));
 	widen_all(p, p->columns, ncolumns, 1);
 	widen_all(p, p->columns, ncolumns, STATE_SIGN_W - 1);
-	widen_all(p, quorum, *quorum > 0, FULL_QUORUM_W - *quorum);
+	widen_verdict_column(&p->verdicts, VERDICT_DETAIL, has_state ? DETAIL_W : 0, &p->left);
+	if (has_state)
+		widen_verdict_words(&p->verdicts, ui, &p->left);
 	widen_all(p, p->columns, ncolumns, least(p->left / (int)ncolumns, MAX_PADDING));
 }
 
-static void place_picture_columns(struct grid_layout *l, const struct picture_widths *p, size_t n)
+static void place_picture_columns(struct ui *ui, const struct picture_widths *p, size_t n)
 {
+	struct grid_layout *l = &REPLICAS(ui)->layout;
 	int x = l->r.x + l->plan.names_w;
 
 	vec_clear(&l->columns);
@@ -151,46 +151,35 @@ static void place_picture_columns(struct grid_layout *l, const struct picture_wi
 	}
 	l->first_column = 0;
 	l->columns_end = x;
-	if (l->plan.is_stacked)
-		return;
-	const enum verdict_column last = p->verdicts[VERDICT_DATA] ? VERDICT_DATA : VERDICT_NOW;
-
-	memcpy(l->plan.verdict_w, p->verdicts, sizeof(p->verdicts));
-	for (enum verdict_column c = 0; c < VERDICT_COLUMNS; x += p->verdicts[c++]) {
-		l->verdicts[c].x = x;
-		l->verdicts[c].w = c == last && p->verdicts[c] ? p->verdicts[c] + p->left :
-		                                                 larger(p->verdicts[c] - 1, 0);
-	}
-}
-
-/* Returns whether the columns fit, and a loss could still be told in full. */
-static bool leaves_room_for_loss(const struct ui *ui, const struct picture_widths *p)
-{
-	const bool is_loss_in_now = !p->verdicts[VERDICT_DATA] && !REPLICAS(ui)->picture.beat;
-
-	return !is_stacked_grid(ui) && p->left >= (is_loss_in_now ? LOSS_IN_NOW_W : 0);
+	l->plan.now = p->verdicts;
+	place_verdicts(ui);
 }
 
 void fit_picture_columns(struct ui *ui)
 {
-	static const enum cell_form forms[] = {CELL_NAMES, CELL_MARKS_ONLY};
-	struct grid_layout *l = &REPLICAS(ui)->layout;
-	const size_t n = REPLICAS(ui)->columns.all.len;
+	static const struct {
+		enum cell_form cells;
+		enum header_form headers;
+	} forms[] = {
+		{CELL_NAMES, HEADER_FULL}, {CELL_MARKS_ONLY, HEADER_FULL}, {CELL_MARKS_ONLY, HEADER_PART}};
+	struct replicas *v = REPLICAS(ui);
+	const enum header_form planned = v->layout.plan.header_form;
+	const size_t n = v->columns.all.len;
 
-	REPLICAS(ui)->has_room_for_boxes = false;
+	v->has_room_for_boxes = false;
 	ARRAY_EACH(form, forms, n <= MAX_FITTED_COLUMNS ? COUNT_OF(forms) : 0) {
-		struct picture_widths p = measure_picture(
-			ui, *form, ui->w >= DATA_SCREEN_W && !REPLICAS(ui)->picture.beat);
+		v->layout.plan.header_form = form->headers;
+		struct picture_widths p = measure_picture(ui, form->cells);
+		const int data_w = p.verdicts.of[VERDICT_DATA];
 
-		REPLICAS(ui)->has_room_for_boxes = leaves_room_for_loss(ui, &p);
-		if (p.left < 0 && REPLICAS(ui)->lesson.is_on) /* its text speaks of the machines */
-			p = measure_picture(ui, *form, false);
 		if (p.left < 0)
 			continue;
+		/* boxes stay through a lesson, so they leave room for a loss */
+		v->has_room_for_boxes = data_w && (v->picture.beat || data_w + p.left >= DATA_W);
 		spend_left_cells(&p, ui, n);
-		place_picture_columns(l, &p, n);
-		l->plan.cell_form = *form;
-		l->plan.header_form = HEADER_FULL;
+		place_picture_columns(ui, &p, n);
+		v->layout.plan.cell_form = form->cells;
 		return;
 	}
+	v->layout.plan.header_form = planned;
 }

@@ -11,12 +11,12 @@
  * lines of them, and grid_forecasts.c asks about failures. grid_columns.c and grid_rows.c find the
  * position of everything, and grid_draw.c draws it.
  *
- * One order decides what fits: names, Now, Quorum, Data, and then finer columns and forecasts. The
- * sizes are planned once for a screen and a zoom. Only a partition, whose counts are longer, moves
+ * One order decides what fits: names, the verdicts, and then finer columns and forecasts. The
+ * sizes are planned once for a screen and a zoom. Only a partition, which adds a column, moves
  * the columns. A step moves lines only if they don't all fit (harm_order.c), and the pane only for
  * those lines.
  *
- * The grid only displays verdicts. Its quorum numbers come from engine/quorum_count.h.
+ * The grid only displays verdicts. Its quorum numbers come from analysis/whatif/shard_snapshot.h.
  */
 #ifndef UI_REPLICAS_P_H
 #define UI_REPLICAS_P_H
@@ -105,19 +105,9 @@ enum header_form { HEADER_FULL, HEADER_SHORT, HEADER_PART, HEADER_FORMS };
 
 struct shown_column { int x, w; }; /* `w` includes the gap after it */
 
-enum verdict_column {
-	VERDICT_QUORUM,
-	VERDICT_NOW,
-	VERDICT_DATA,
-	VERDICT_FORECAST,
-	VERDICT_COLUMNS
-};
-extern const char *const verdict_titles[VERDICT_FORECAST];
-
 #define MATRIX_PITCH 2                         /* a cell of the matrix has State above Data */
 #define WORD_COLUMN_W (DATA_W + 1)             /* such a cell, and a gap */
 #define STATE_SIGN_W 2                         /* after the name of a domain */
-#define DATA_SCREEN_W 100    /* from this width on, Data is a column */
 #define MEASURED_COLUMNS 300 /* only this many columns are measured to choose the widths */
 
 /* The sizes that only another screen, zoom or mode changes. Widths include the gap after them. */
@@ -125,15 +115,16 @@ struct grid_plan {
 	uint64_t made_for; /* identifies the screen, zoom and mode of this plan */
 	bool is_final;     /* the lines and the findings were known */
 	int nlines, shared_h;
-	int awaited_w;                    /* the longest name of a dependency, without a gap */
 	int long_names_w;                 /* the longest label in LABEL_FORM_LONG, without a gap */
 	int names_w, column_w, ncolumns;
 	int own_w[MEASURED_COLUMNS];      /* replaces `column_w` for a column, if it is larger */
-	int verdict_w[VERDICT_COLUMNS];   /* 0 if it isn't shown */
+	struct verdict_widths now, next;  /* `next` is for a forecast beside the present */
 	enum cell_form cell_form;
 	enum header_form header_form;
 	bool is_stacked;                  /* the verdicts of a line are below its cells */
 };
+
+enum forecast_place { FORECAST_NOWHERE, FORECAST_INSIDE, FORECAST_BESIDE };
 
 struct grid_layout {
 	struct rect r;
@@ -142,7 +133,8 @@ struct grid_layout {
 	uint32_t first_column;
 	VEC(struct shown_column) columns; /* from `first_column` on */
 	int columns_end;
-	struct { int x, w; } verdicts[VERDICT_COLUMNS]; /* `w` is 0 if it isn't shown */
+	struct verdict_columns now, next;
+	enum forecast_place forecast;
 
 	int lines_y, first_line_y;        /* the end of the headers; a blank row may follow */
 	int pitch;                        /* rows from one line to the next */
@@ -215,6 +207,7 @@ struct replicas {
 	bool is_filled;                 /* the table is complete */
 	uint8_t *strains;               /* [ndomains] enum strain: slow or overloaded */
 	uint16_t *sides;                /* [ndomains] each domain's side of a partition */
+	struct side_clients clients;
 	uint8_t *crowding;              /* see struct replica_source */
 	struct crowded_domain *crowds;  /* [rows] a domain with too many of the row's voters */
 	const struct missed **findings; /* [nservices] about a service as a whole; or NULL */
@@ -305,11 +298,6 @@ static inline const struct shown_line *selected_line(const struct replicas *v)
 static inline const struct shown_line *line_in_pane(const struct ui *ui)
 {
 	return ui->domains == VIEW_REPLICAS ? selected_line(REPLICAS(ui)) : NULL;
-}
-/* Returns the width of "3 up, needs 2" or of "3 reachable, needs 2", and a gap. */
-static inline int narrowest_quorum(const struct ui *ui)
-{
-	return state_partitioned(ui->state) ? 21 : 14;
 }
 
 /* ---- table_source.c ---- */
@@ -438,37 +426,34 @@ struct service_health health_of_row(const struct ui *ui, const struct replica_ro
 
 /* ---- verdict_texts.c ---- */
 
+/* Returns the quorum of a line's shard with the least to spare. */
+struct row_quorum quorum_of_line(const struct ui *ui, const struct shown_line *line);
 /* The texts of these belong to the arena. */
-const char *quorum_of_line(struct arena *arena, const struct ui *ui, const struct shown_line *line,
-                           int cells);
-/* Without a column for it, safe data isn't mentioned. */
 struct verdict verdict_of_line(struct arena *arena, const struct ui *ui,
-                               const struct shown_line *line, bool has_data_column);
+                               const struct shown_line *line);
+/* It has no quorum. */
 struct verdict forecast_of_line(struct arena *arena, const struct ui *ui,
                                 const struct shown_line *line, const struct cached_forecast *f);
-
-struct placed_line {
-	const char *quorum;                  /* "" if a verdict has taken its room */
-	struct placed_verdict now, forecast; /* all zeros without its column */
-};
-struct placed_line place_line(struct arena *arena, const struct ui *ui,
-                              const struct shown_line *line);
+/* Returns the forecast of the selected step, with its quorum. */
+struct verdict selected_forecast_of_line(struct arena *arena, const struct ui *ui,
+                                         const struct shown_line *line);
 /* Only a prepared line is slow or overloaded. */
 struct service_health present_of_line(const struct ui *ui, const struct shown_line *line);
 /* Returns the state of a line after a step, with the effects that the matrix is set to. */
 struct service_change future_of_line(const struct ui *ui, const struct shown_line *line,
                                      const struct cached_forecast *f);
 
-/* ---- forecast_title.c ---- */
-
-/* Draws the title above the column of the forecast. */
-void put_forecast_title(const struct ui *ui, struct grid *g);
-
 /* ---- verdict_columns.c ---- */
 
 /* Sets the positions of the verdicts, after those of the columns. */
 void place_verdicts(struct ui *ui);
 void put_verdict_titles(const struct ui *ui, struct grid *g);
+void put_verdicts_of_line(const struct ui *ui, struct grid *g, const struct shown_line *line,
+                          int y);
+/* Draws a verdict in the place of the present. */
+void put_present_of_line(const struct ui *ui, struct grid *g, int y, const struct verdict *v);
+/* Returns whether a line on the screen has all of its present loss. */
+bool line_has_whole_loss(const struct ui *ui, const struct shown_line *line);
 
 /* ---- told_facts.c ---- */
 
@@ -595,11 +580,8 @@ place_id shared_domain_at(const struct ui *ui, int x, int y);
 
 /* ---- grid_columns.c ---- */
 
-/*
- * How well the columns fit beside the names and the verdicts: only by scrolling, only beside
- * shortened verdicts, completely, or with room for a word in each.
- */
-enum column_fit { FIT_SCROLLING, FIT_CRAMPED, FIT_WHOLE, FIT_WORDS };
+/* How the columns fit beside the names and verdicts: by scrolling, all, or with a word in each. */
+enum column_fit { FIT_SCROLLING, FIT_WHOLE, FIT_WORDS };
 /* Measures the grid against `width`. While there are no lines, only the headers count. */
 enum column_fit how_columns_fit(struct ui *ui, int width);
 /* Computes layout.plan for layout.r, unless the plan is still valid. */
@@ -635,6 +617,8 @@ void brief_causes_of_failure(struct briefing *b, const struct ui *ui,
 void brief_typed_step(struct briefing *b, const struct cached_forecast *f, int rows);
 /* The weak spots in a document, their doubts and their fixes. */
 void brief_findings(struct briefing *b, const struct document *doc, enum topic_kind kind);
+/* What Up and Need count. */
+void brief_quorum(struct briefing *b, const struct ui *ui, struct row_quorum q);
 /* Where a shard's replicas are. */
 void brief_replicas(struct briefing *b, const struct ui *ui, uint32_t shard);
 /* How many replicas all shards of a service have in each column. */

@@ -294,16 +294,6 @@ void replicas_write_pane(struct ui *ui)
 		write_grid_pane(ui, r.w, r.h - 1);
 }
 
-const struct pane *write_whole_grid_pane(struct ui *ui, int width)
-{
-	struct replicas *v = REPLICAS(ui);
-
-	prepare_grid(ui, v->layout.r.w ? v->layout.r : rect_after_marker(ui->layout.body));
-	if (v->layout.columns.len)
-		write_grid_pane(ui, width, WHOLE_PANE);
-	return &v->pane;
-}
-
 /* Asks about the selected step, and about the failure of each place on the screen. */
 static bool compute_grid_forecasts(struct ui *ui, uint32_t *budget)
 {

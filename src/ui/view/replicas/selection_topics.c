@@ -1,6 +1,7 @@
 /* selection_topics - what the pane says about a living domain, a failed one, and a service */
 #include "ui/view/replicas/replicas_p.h"
 
+#include "analysis/reasons/reasons.h"
 #include "output/words/damage_words.h"
 #include "output/words/outcome_text.h"
 #include "output/words/phrases.h"
@@ -106,6 +107,7 @@ void brief_failure(struct briefing *b, const struct ui *ui, const struct cached_
 	brief_around_failure(b, ui, f);
 	brief_forecast_reasons(b, f);
 	brief_lines(b, &f->answer, LABEL_LOAD, TOPIC_EXTRA);
+	brief_lines(b, f->causes, LABEL_PAUSES, TOPIC_FOOTNOTE);
 	brief_lesser_harm(b, ui, f);
 }
 
@@ -130,9 +132,38 @@ void brief_typed_step(struct briefing *b, const struct cached_forecast *f, int r
 	brief_unknowns(b, &f->answer, &f->damage);
 	brief_forecast_reasons(b, f);
 	brief_lines(b, &f->answer, LABEL_LOAD, TOPIC_EXTRA);
+	brief_lines(b, f->causes, LABEL_PAUSES, TOPIC_EXTRA);
 }
 
 /* ---- a service ---- */
+
+/* Returns the quorum in the words of `whatif`, unless those leave open what the table counts. */
+static const char *explain_figures(struct arena *arena, const struct ui *ui,
+                                   const struct row_quorum *q)
+{
+	const struct shard_snapshot *now = &q->tightest;
+	const struct quorum_figures f = now->figures;
+	const char *words = quorum_in_words(arena, ui, now);
+
+	if (!f.need)
+		return words;
+	if (now->quorum.unit == UNIT_PRIMARY && f.of > 1)
+		return arena_printf(arena, "%s; Up also counts the standbys that %s", words,
+		                    f.need > 1 ? "can confirm a write" : "could take over now");
+	if (now->quorum.unit == UNIT_PRIMARY)
+		return arena_printf(arena, "%s; no standby takes over automatically", words);
+	if (shard_has_chosen_machines(ui->m, q->shard) && now->quorum.unit <= UNIT_IN_SYNC &&
+	    !now->quorum.for_reads)
+		return arena_printf(arena, "%u of %u copies up, needs %u", f.up, f.of, f.need);
+	return words;
+}
+
+void brief_quorum(struct briefing *b, const struct ui *ui, struct row_quorum q)
+{
+	briefing_topic(b, "quorum", TOPIC_REMINDER, STYLE_PLAIN);
+	briefing_item(b, explain_figures(&b->arena, ui, &q));
+	briefing_keep_items(b, 1);
+}
 
 /* Names each replica with its column of the grid, and its state: "a3 in zone-a (dead)". */
 void brief_replicas(struct briefing *b, const struct ui *ui, uint32_t shard)

@@ -45,6 +45,7 @@ static void add_row_to_service(const struct ui *ui, struct service_row *sum, uin
 	const shard_flags strains = ui->report.flags[row->service] & (SHARD_SLOW | SHARD_OVERLOAD);
 	const duration slower = ui->current.slower ? ui->current.slower[row->service].longer : 0;
 	const struct service_health health = health_of_row(ui, row, strains, slower);
+	const struct row_quorum quorum = quorum_of_row(&v->table, row);
 	const uint32_t worst = v->table.row_of[sum->shard];
 	const bool is_first_weak = !sum->is_weak && is_weak_row(ui, at);
 
@@ -55,6 +56,7 @@ static void add_row_to_service(const struct ui *ui, struct service_row *sum, uin
 	sum->nrows++;
 	sum->is_weak |= is_first_weak;
 	service_health_merge(&sum->now, &health);
+	row_quorum_merge(&sum->quorum, &quorum);
 }
 
 void list_service_rows(const struct ui *ui, service_rows *ret)
@@ -92,6 +94,16 @@ struct service_change change_of_service_row(const struct service_row *row,
 	return sum;
 }
 
+struct row_quorum future_quorum_of_service_row(const struct service_row *row,
+                                               const struct cached_forecast *f)
+{
+	struct row_quorum sum = {.is_known = false};
+
+	ARRAY_EACH(part, f->quorums ? f->quorums + row->first : NULL, f->quorums ? row->nrows : 0)
+		row_quorum_merge(&sum, part);
+	return sum;
+}
+
 bool is_worse_row(const struct replicas *v, uint32_t a, uint32_t b)
 {
 	const struct shard_snapshot *x = replica_row_snapshot(&v->table, &v->table.rows.at[a]);
@@ -101,5 +113,5 @@ bool is_worse_row(const struct replicas *v, uint32_t a, uint32_t b)
 
 	if (of_a != of_b)
 		return of_a > of_b;
-	return (int64_t)x->quorum.up - x->quorum.needed < (int64_t)y->quorum.up - y->quorum.needed;
+	return quorum_figures_compare(x->figures, y->figures) < 0;
 }

@@ -49,13 +49,17 @@ static void add_spoken_verdicts(struct strbuf *sb, const struct ui *ui,
                                 const struct shown_line *line)
 {
 	CLEANUP(arena_release) struct arena arena = {0};
-	const struct verdict v = verdict_of_line(&arena, ui, line, true);
+	const struct verdict v = verdict_of_line(&arena, ui, line);
+	const struct row_quorum quorum = quorum_of_line(ui, line);
 
-	sb_addf(sb, ". Quorum: %s. Now: %s", quorum_of_line(&arena, ui, line, UI_MAX_W),
+	sb_addf(sb, ". Quorum: %s. Now: %s", quorum_in_words(&arena, ui, &quorum.tightest),
 	        v.state.detailed);
 	ARRAY_EACH(detail, v.details, v.ndetails)
-		sb_addf(sb, ", %s", *detail);
+		if (*detail != v.quorum_note)
+			sb_addf(sb, ", %s", *detail);
 	sb_addf(sb, ". Data: %s", v.data.detailed);
+	if (shown_sides(ui))
+		sb_addf(sb, ". Writes: %s", v.writes);
 }
 
 static void add_spoken_line(struct strbuf *sb, const struct ui *ui, const struct shown_line *line)

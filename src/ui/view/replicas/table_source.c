@@ -42,6 +42,7 @@ static void forget_table(struct replicas *v)
 	v->findings = NULL;
 	v->strains = NULL;
 	v->sides = NULL;
+	v->clients.n = 0;
 	v->crowds = NULL;
 	v->version = 0;
 	v->is_filled = false;
@@ -119,6 +120,7 @@ static void begin_table(struct ui *ui)
 		v->crowding = xcalloc(ui->m->nshards + 1ul, sizeof(*v->crowding));
 	v->strains = find_strains(ui);
 	v->sides = partition_sides_find(ui->state, NULL, 0);
+	v->clients = side_clients_of(ui->m, v->sides);
 	v->progress = ui->requirements.progress;
 	replica_table_begin(&v->table, &(struct replica_source){.state = ui->state,
 	                                                        .columns = &v->columns,
@@ -127,6 +129,7 @@ static void begin_table(struct ui *ui)
 	                                                        .strains = v->strains,
 	                                                        .crowding = v->crowding,
 	                                                        .sides = v->sides,
+	                                                        .clients = &v->clients,
 	                                                        .groups = v->kept.of_shard,
 	                                                        .picks_winners = v->lesson.is_on});
 }
@@ -160,4 +163,12 @@ bool fill_grid_table(struct ui *ui, uint32_t *budget)
 unsigned grid_side_of(const struct ui *ui, domain_id d)
 {
 	return REPLICAS(ui)->sides ? REPLICAS(ui)->sides[d] : 0;
+}
+
+const uint16_t *shown_sides(const struct ui *ui)
+{
+	const uint16_t *now = REPLICAS(ui)->clients.n ? REPLICAS(ui)->sides : NULL;
+	const struct cached_forecast *f = has_step_to_forecast(ui) ? forecast_of_selection(ui) : NULL;
+
+	return f && f->sides && (now || ui->step.typed) ? f->sides : now;
 }

@@ -32,14 +32,13 @@ static bool names_lost_write(const struct replicas *v, const struct shown_line *
 static struct told_of_service told_by_line(const struct ui *ui, const struct shown_line *line)
 {
 	const struct replicas *v = REPLICAS(ui);
-	CLEANUP(arena_release) struct arena arena = {0};
 
-	if (!v->layout.verdicts[VERDICT_NOW].w || !is_of_one_service(line))
+	if (v->picture.is_asking || v->layout.forecast == FORECAST_INSIDE || shows_matrix(ui) ||
+	    !is_of_one_service(line))
 		return (struct told_of_service){.state = false};
 	const struct row_facts first = facts_of_row(ui, v->line_rows.at[line->first]);
 	struct told_of_service told = {
-		.state = true,
-		.loss = place_line(&arena, ui, line).now.has_whole_loss || names_lost_write(v, line)};
+		.state = true, .loss = line_has_whole_loss(ui, line) || names_lost_write(v, line)};
 
 	ARRAY_EACH(row, &v->line_rows.at[line->first], line->nrows) {
 		const struct row_facts facts = facts_of_row(ui, *row);

@@ -1,15 +1,14 @@
 /* verdict_texts - what a line of the grid says beside its replicas: now, and in a forecast. */
 #include "ui/view/replicas/replicas_p.h"
 
-#include <limits.h>
-
-#include "base/text.h"
 #include "output/words/quorum_words.h"
 #include "output/words/unit_words.h"
 
 /* ---- the quorum ---- */
 
-static uint32_t count_singles_up(const struct replicas *v, const struct shown_line *line)
+/* Up and Need are those of the worst service, so a line of single replicas also counts them. */
+static const char *count_singles_up(struct arena *arena, const struct replicas *v,
+                                    const struct shown_line *line)
 {
 	uint32_t n = 0;
 
@@ -19,24 +18,30 @@ static uint32_t count_singles_up(const struct replicas *v, const struct shown_li
 		if (replica_row_snapshot(&v->table, row)->quorum.up)
 			n += row->nshards;
 	}
-	return n;
+	return arena_printf(arena, "%u of %u up", n, line->nshards);
 }
 
-const char *quorum_of_line(struct arena *arena, const struct ui *ui, const struct shown_line *line,
-                           int cells)
+struct row_quorum quorum_of_line(const struct ui *ui, const struct shown_line *line)
 {
 	const struct replicas *v = REPLICAS(ui);
-	const struct shard_snapshot *now = snapshot_of_line(v, line);
+	struct row_quorum sum = {.is_known = false};
 
-	if (line->kind == LINE_FOLD)
-		return "";
-	if (line->kind == LINE_SINGLES) {
-		const char *text = arena_printf(arena, "%u of %u up", count_singles_up(v, line),
-		                                line->nshards);
+	ARRAY_EACH(at, &v->line_rows.at[line->first], line->nrows) {
+		const struct row_quorum part = quorum_of_row(&v->table, &v->table.rows.at[*at]);
 
-		return text_cells(text) <= cells ? text : "";
+		row_quorum_merge(&sum, &part);
 	}
-	return quorum_cell(arena, ui, now, count_in_marks(ui, row_of_line(v, line)->first, now), cells);
+	return sum;
+}
+
+static struct row_quorum future_quorum_of_line(const struct ui *ui, const struct shown_line *line,
+                                               const struct cached_forecast *f)
+{
+	struct row_quorum sum = {.is_known = false};
+
+	ARRAY_EACH(at, &REPLICAS(ui)->line_rows.at[line->first], f->quorums ? line->nrows : 0)
+		row_quorum_merge(&sum, &f->quorums[*at]);
+	return sum;
 }
 
 /* ---- now ---- */
@@ -117,27 +122,46 @@ static const char *name_safe_data(struct arena *arena, const struct ui *ui,
 	return TEXT(arena, sb_add_data_health, (struct missing_data){0});
 }
 
-struct verdict verdict_of_line(struct arena *arena, const struct ui *ui,
-                               const struct shown_line *line, bool has_data_column)
+static void add_quorum_of_line(struct verdict *v, struct arena *arena, const struct ui *ui,
+                               const struct shown_line *line, bool is_in_doubt)
 {
-	if (REPLICAS(ui)->picture.beat)
-		return beat_of_line(arena, ui, line);
-	const struct verdict_subject subject = subject_of_line(ui, line);
-	struct verdict v = verdict_of_present(arena, ui, &subject);
-	const char *data;
+	const struct row_quorum quorum = quorum_of_line(ui, line);
+
+	if (line->kind != LINE_FOLD)
+		verdict_add_quorum(v, arena, ui, &quorum, is_in_doubt);
+	if (line->kind == LINE_SINGLES)
+		verdict_add_detail(v, count_singles_up(arena, REPLICAS(ui), line));
+	if (REPLICAS(ui)->picture.beat == BEAT_PROPOSE) /* the class is still to guess */
+		v->count_style = STYLE_PLAIN;
+}
+
+static struct verdict present_with_data(struct arena *arena, const struct ui *ui,
+                                        const struct shown_line *line,
+                                        const struct verdict_subject *subject)
+{
+	struct verdict v = verdict_of_present(arena, ui, subject);
 
 	if (has_yet_to_diverge(ui, line)) {
 		const bool merges = ledger_of_line(REPLICAS(ui), line)->sides->leader == NO_PEER;
 
-		data = merges ? "no conflict yet" : "same so far";
+		v.data = cell_text_of(merges ? "no conflict yet" : "same so far");
 		v.data_style = STYLE_AT_RISK;
-	} else if (!subject.now.missing.flags) {
-		data = name_safe_data(arena, ui, line, subject.is_in_doubt);
+	} else if (!subject->now.missing.flags) {
+		v.data = cell_text_of(name_safe_data(arena, ui, line, subject->is_in_doubt));
 		v.data_style = STYLE_FAINT;
-	} else {
-		return v;
+		v.is_data_safe = true;
 	}
-	v.data.word = v.data.detailed = has_data_column ? data : "";
+	return v;
+}
+
+struct verdict verdict_of_line(struct arena *arena, const struct ui *ui,
+                               const struct shown_line *line)
+{
+	const struct verdict_subject subject = subject_of_line(ui, line);
+	struct verdict v = REPLICAS(ui)->picture.beat ? beat_of_line(arena, ui, line) :
+	                                                present_with_data(arena, ui, line, &subject);
+
+	add_quorum_of_line(&v, arena, ui, line, subject.is_in_doubt);
 	return v;
 }
 
@@ -194,86 +218,29 @@ struct verdict forecast_of_line(struct arena *arena, const struct ui *ui,
 	struct verdict v = verdict_of_future(arena, ui, &subject, &change);
 
 	if (shown_effects(ui) == DATA_FLAGS) {
-		v.state = (struct cell_text){"", ""};
+		v.state = cell_text_of("");
 		v.is_state_forecast = false;
 	}
 	return v;
 }
 
-/* ---- a line ---- */
-
-/* A pause without room moves the forecast left, as far as `free_x`. */
-static struct placed_verdict place_forecast_of_line(struct arena *arena, const struct ui *ui,
-                                                    const struct shown_line *line, int free_x)
+struct verdict selected_forecast_of_line(struct arena *arena, const struct ui *ui,
+                                         const struct shown_line *line)
 {
-	const struct grid_layout *l = &REPLICAS(ui)->layout;
 	const struct cached_forecast *f = forecast_of_selection(ui);
-	const int x = l->verdicts[VERDICT_FORECAST].x;
+	const struct row_quorum now = quorum_of_line(ui, line);
+	const bool is_in_doubt = subject_of_line(ui, line).is_in_doubt;
 	struct verdict v = forecast_of_line(arena, ui, line, f);
-	struct verdict_room room = {l->verdicts[VERDICT_QUORUM].x, x,
-	                            .end = x + l->verdicts[VERDICT_FORECAST].w};
 
-	if (l->verdicts[VERDICT_NOW].w) {
-		v = f ? news_of_verdict(v) : v;
-		room.first_x = least(room.first_x + WHOLE_VERDICT_W + 2, x);
+	if (line->kind == LINE_FOLD)
+		return v;
+	if (!f) {
+		verdict_add_quorum(&v, arena, ui, &now, is_in_doubt);
+		return v;
 	}
-	room.spare_x = room.first_x;
-	const struct placed_verdict usual = place_verdict(arena, ui, &v, room);
+	const struct row_quorum then = future_quorum_of_line(ui, line, f);
 
-	for (room.x--; v.pause && usual.ndetails < v.ndetails && room.x >= free_x; room.x--) {
-		const struct placed_verdict moved = place_verdict(arena, ui, &v, room);
-
-		if (moved.ndetails == v.ndetails)
-			return moved;
-	}
-	return usual;
-}
-
-/* A slide is about its quorums, so only State and Data take their room, and no details. */
-static struct verdict_room room_for_present(struct arena *arena, const struct ui *ui,
-                                            const struct shown_line *line, int end)
-{
-	const struct grid_layout *l = &REPLICAS(ui)->layout;
-	const enum verdict_column last = l->verdicts[VERDICT_DATA].w ? VERDICT_DATA : VERDICT_NOW;
-	int spare_x = l->verdicts[VERDICT_QUORUM].x;
-
-	if (looks_like_slide(REPLICAS(ui)))
-		spare_x += text_cells(quorum_of_line(arena, ui, line, l->verdicts[VERDICT_QUORUM].w)) + 1;
-	return (struct verdict_room){
-		l->verdicts[VERDICT_QUORUM].x, l->verdicts[VERDICT_NOW].x, l->verdicts[VERDICT_DATA].x,
-		.end = least(l->verdicts[last].x + l->verdicts[last].w, end), spare_x};
-}
-
-static struct placed_verdict place_present(struct arena *arena, const struct ui *ui,
-                                           const struct shown_line *line, int end)
-{
-	const bool has_data = REPLICAS(ui)->layout.verdicts[VERDICT_DATA].w > 0;
-	const struct verdict now = verdict_of_line(arena, ui, line, has_data);
-
-	return place_verdict(arena, ui, &now, room_for_present(arena, ui, line, end));
-}
-
-struct placed_line place_line(struct arena *arena, const struct ui *ui,
-                              const struct shown_line *line)
-{
-	const struct grid_layout *l = &REPLICAS(ui)->layout;
-	const int quorum_x = l->verdicts[VERDICT_QUORUM].x;
-	struct placed_line p = {.quorum = ""};
-	int end = INT_MAX; /* of the room that the columns to the right leave */
-
-	if (l->verdicts[VERDICT_FORECAST].w) {
-		const int free_x = l->verdicts[VERDICT_NOW].w ?
-		                       place_present(arena, ui, line, end).end + 2 :
-		                       INT_MAX;
-
-		p.forecast = place_forecast_of_line(arena, ui, line, free_x);
-		end = p.forecast.x - 1;
-	}
-	if (l->verdicts[VERDICT_NOW].w) {
-		p.now = place_present(arena, ui, line, end);
-		end = p.now.x - 1;
-	}
-	p.quorum = quorum_of_line(arena, ui, line,
-	                          least(l->verdicts[VERDICT_QUORUM].w, end - quorum_x));
-	return p;
+	verdict_add_future_quorum(&v, arena, ui, &now, &then,
+	                          is_in_doubt || future_of_line(ui, line, f).is_in_doubt);
+	return v;
 }

@@ -122,7 +122,7 @@ static void put_data(const struct ui *ui, struct pen *p, const struct shard_row 
 
 	if (ui_is_narrow(ui)) /* the state follows in the same row */
 		p->end -= text_cells(", ?") + text_cells(v.state.word);
-	v.state = (struct cell_text){"", ""};
+	v.state = cell_text_of("");
 	v.ndetails = 0;
 	if (row->now.missing.flags)
 		put_verdict(ui, p, &v);
@@ -137,7 +137,7 @@ static void put_now(const struct ui *ui, struct pen *p, const struct shard_row *
 	CLEANUP(arena_release) struct arena arena = {0};
 	struct verdict v = verdict_of_shard(&arena, ui, row);
 
-	v.data = (struct cell_text){"", ""};
+	v.data = cell_text_of("");
 	if (!put_verdict(ui, p, &v))
 		pen_put(p, STYLE_AT_RISK, "?");
 }
@@ -145,9 +145,12 @@ static void put_now(const struct ui *ui, struct pen *p, const struct shard_row *
 static void put_quorum(const struct ui *ui, struct pen *p, const struct shard_row *row)
 {
 	CLEANUP(arena_release) struct arena arena = {0};
+	const struct quorum_figures f = row->now.figures;
+	const char *text = quorum_in_words(&arena, ui, &row->now);
 
-	pen_put(p, style_of_quorum(&row->now),
-	        quorum_cell(&arena, ui, &row->now, COUNT_IS_HIDDEN, pen_room(p)));
+	if (text_cells(text) > pen_room(p) && f.need)
+		text = arena_printf(&arena, "%u/%u, needs %u", f.up, f.of, f.need);
+	pen_put(p, style_of_quorum(&row->now), text);
 }
 
 /* Draws "for 9 s" if writes resumed by themselves, otherwise "until promoted". */

@@ -31,7 +31,7 @@ static void first_page__has_the_keys_that_work_here(void **state)
 	assert_hides(screen(&f), "compare");
 	assert_shows(press(&f, "<PgDn>"), "Words");
 	assert_shows(press(&f, "/Everything that<Enter>"), "Everything that works here");
-	assert_shows(press(&f, "<Esc>4?"), "=     compare two steps");
+	assert_shows(press(&f, "<Esc>4?"), "b     branch from here");
 	assert_hides(screen(&f), "add a replica");
 	ui_render(f.ui, 44, 40, &f.grid);
 	assert_shows(press(&f, "<Esc>w?"), "\n p     two at once\n");

@@ -107,7 +107,7 @@ static void steps__have_results_and_links_to_moments(void **state)
 	press(&f, ":kill az-1<Enter>4");
 	assert_shows(screen(&f), " 0   start\n   both services keep running\n>1   kill az-1 ");
 	assert_shows(screen(&f), "Step 1, kill az-1");
-	assert_shows(screen(&f), "Recovery: right after the step");
+	assert_shows(screen(&f), "Recovery: the time until writes work");
 	release(&f);
 }
 
@@ -130,7 +130,7 @@ static void texts__are_whole_and_name_no_keys(void **state)
 					;
 				for (const char *at = strchr(screen(&f), '\n'); (at = strstr(at + 1, "…"));)
 					assert_int_equal(at[-1], ' ');
-				if (!strstr(screen(&f), "lines: press Space"))
+				if (!strstr(screen(&f), "more: press Space"))
 					assert_hides(screen(&f), "ress ");
 				release(&f);
 			}

@@ -164,25 +164,22 @@ static void count_both(const struct state *s, place_id a, place_id b, uint32_t r
 		state_free(then[i]);
 }
 
-static void assert_pair_is_so(struct fixture *f, const struct ranked *pair, enum target t)
+static void assert_pair_is_so(struct fixture *f, const struct ranked_failure *pair, enum target t)
 {
 	struct state *then = after_kills(f->s, pair->places[0], pair->places[1]);
-	uint32_t both[TARGETS];
+	const struct forecast_total told = forecast_effects_on(&pair->total, t);
 	struct step_delta turn;
 
-	count_both(f->s, pair->places[0], pair->places[1], both);
-	assert_int_equal(pair->nshards, both[t]);
 	state_last_delta(then, &turn);
 	turn.harm = forecast_effects_on(&turn.harm, t);
-	assert_int_equal(pair->total.count[IMPACT_NO_WRITES], turn.harm.count[IMPACT_NO_WRITES]);
-	assert_int_equal(forecast_count_unreadable(&pair->total),
-	                 forecast_count_unreadable(&turn.harm));
-	assert_int_equal(pair->total.count[IMPACT_RECENT_WRITES], turn.harm.count[IMPACT_RECENT_WRITES]);
-	assert_int_equal(pair->total.count[IMPACT_NO_DATA], turn.harm.count[IMPACT_NO_DATA]);
+	assert_int_equal(told.count[IMPACT_NO_WRITES], turn.harm.count[IMPACT_NO_WRITES]);
+	assert_int_equal(forecast_count_unreadable(&told), forecast_count_unreadable(&turn.harm));
+	assert_int_equal(told.count[IMPACT_RECENT_WRITES], turn.harm.count[IMPACT_RECENT_WRITES]);
+	assert_int_equal(told.count[IMPACT_NO_DATA], turn.harm.count[IMPACT_NO_DATA]);
 	state_free(then);
 }
 
-static bool is_worse(const struct ranked *a, const struct ranked *b, enum target t)
+static bool is_worse(const struct ranked_failure *a, const struct ranked_failure *b, enum target t)
 {
 	struct forecast_total x = forecast_effects_on(&a->total, t),
 						  y = forecast_effects_on(&b->total, t);
@@ -190,41 +187,80 @@ static bool is_worse(const struct ranked *a, const struct ranked *b, enum target
 	return forecast_is_worse(&x, &y);
 }
 
-/*
- * Checks the pairs of each level by target: none is missing, and none is implied by a single
- * failure.
- */
+static const struct ranked_failure *failure_at(const struct fixture *f, size_t row)
+{
+	return &((const struct ranked *)overlay_record(f->ui, row).at)->failure;
+}
+
+/* The last row may count the others. */
+static size_t count_failures(const struct fixture *f)
+{
+	const size_t n = overlay_count_rows(f->ui);
+
+	return n - (n && !overlay_record(f->ui, n - 1).size);
+}
+
+static bool lists_pair(const struct fixture *f, place_id a, place_id b)
+{
+	for (size_t i = 0; i < count_failures(f); i++)
+		if (failure_at(f, i)->places[0] + failure_at(f, i)->places[1] == a + b &&
+		    (failure_at(f, i)->places[0] == a || failure_at(f, i)->places[0] == b))
+			return true;
+	return false;
+}
+
+static bool is_up_in_slot(const struct fixture *f, place_id p, unsigned slot)
+{
+	if (p >= f->m->ndomains)
+		return slot == f->m->nlevels;
+	return f->m->domains[p].level == slot + 1 && !(state_gone(f->s, p) & GONE_LOST);
+}
+
+/* No pair is missing that breaks more than either of its halves does. */
+static void assert_no_pair_is_missing(struct fixture *f, unsigned slot, enum target t)
+{
+	uint32_t both[TARGETS];
+
+	for (place_id a = 1; a < f->m->ndomains + f->m->nshared; a++)
+		for (place_id b = a + 1; b < f->m->ndomains + f->m->nshared; b++) {
+			if (!is_up_in_slot(f, a, slot) || !is_up_in_slot(f, b, slot))
+				continue;
+			count_both(f->s, a, b, both);
+			assert_true(!both[t] || lists_pair(f, a, b));
+		}
+}
+
+/* Checks the pairs of each level by target. */
 static void assert_pairs_are_worst(struct fixture *f, unsigned *seen)
 {
 	assert_shows(press(f, "<Left>"), "< > regions");
 	for (unsigned slot = 0; slot <= f->m->nlevels; slot++) {
-		uint32_t first = slot < f->m->nlevels ? 0 : f->m->ndomains;
-		uint32_t end = slot < f->m->nlevels ? f->m->ndomains : f->m->ndomains + f->m->nshared;
-		uint32_t found[TARGETS] = {0}, both[TARGETS];
-
-		for (place_id a = first; a < end; a++)
-			for (place_id b = a + 1; b < end; b++) {
-				if (slot < f->m->nlevels &&
-				    (f->m->domains[a].level != slot + 1 || f->m->domains[b].level != slot + 1 ||
-				     (state_gone(f->s, a) | state_gone(f->s, b)) & GONE_LOST))
-					continue;
-				count_both(f->s, a, b, both);
-				for (enum target t = 0; t < TARGETS; t++)
-					found[t] += both[t] > 0;
-			}
 		for (enum target t = 0; t < TARGETS; t++) {
-			ui_type(f->ui, "t");
-			assert_int_equal(overlay_count_rows(f->ui), found[t]);
-			for (size_t i = 0; i < found[t]; i++, ++*seen) {
-				assert_pair_is_so(f, overlay_record(f->ui, i).at, t);
-				assert_true(!i || !is_worse(overlay_record(f->ui, i).at, overlay_record(f->ui, i - 1).at, t));
+			press(f, "t");
+			assert_no_pair_is_missing(f, slot, t);
+			for (size_t i = 0; i < count_failures(f); i++, ++*seen) {
+				assert_pair_is_so(f, failure_at(f, i), t);
+				assert_true(!i || !is_worse(failure_at(f, i), failure_at(f, i - 1), t));
 			}
 		}
-		ui_type(f->ui, "t<Right>"); /* all effects again, and the next level */
+		press(f, "t<Right>"); /* all effects again, and the next level */
 	}
 }
 
-static void pairs__are_those_that_break_more_than_either_does(void **state)
+static void pairs__include_a_server_and_its_backup(void **state)
+{
+	struct fixture f = open_text("faultline: 1\nlevels: [node]\ntopology: [a, b, c]\nservices:\n"
+	                             "  db: {system: single, replicas: [a, {at: b, role: backup}]}\n",
+	                             80, 24, true);
+
+	(void)state;
+	press(&f, "wp");
+	assert_shows(row(&f, NULL), "a and b");
+	assert_shows(row(&f, NULL), SAYS_DATA_OFFLINE);
+	release(&f);
+}
+
+static void pairs__are_complete_and_ranked_by_their_harm(void **state)
 {
 	(void)state;
 	static const char *const done[] = {"", ":kill a<Enter>", ":drain us<Enter>", ":isolate eu-2<Enter>"};
@@ -262,7 +298,7 @@ static void pair__is_jumped_to_and_killed_in_one_step(void **state)
 	assert_int_equal(state_count_marks(f.s, MARK_KILLED), 2);
 	assert_shows(row(&f, NULL), "DEAD");
 	assert_shows(press(&f, "<Left><Left>"), "< > regions");
-	assert_shows(press(&f, "<Left>"), "There are no two domains of this level.");
+	assert_shows(press(&f, "<Left>"), "There are no two domains of this level that could fail.");
 	assert_shows(press(&f, "p"), "Which next failure does the most damage?");
 	release(&f);
 }
@@ -274,7 +310,7 @@ static void ranking__of_nothing_at_all_has_no_other_level(void **state)
 
 	assert_shows(press(&f, "w<Right><Left>"), "Nothing is up that could fail.");
 	assert_hides(screen(&f), "Enter");
-	assert_shows(press(&f, "p<Right>t"), "There are no two domains of this level.");
+	assert_shows(press(&f, "p<Right>t"), "There are no two domains of this level that could fail.");
 	press(&f, "<Esc>2vvv");
 	release(&f);
 }
@@ -410,7 +446,7 @@ static void long_pane__scrolls_through_all_lines(void **state)
 	(void)state;
 	assert_shows(first, "press Space");
 	sb_add(&seen, first);
-	for (int page = 0; page < 9 && !strstr(sb_text(&seen), "earlier line"); page++)
+	for (int page = 0; page < 9 && !strstr(sb_text(&seen), " earlier"); page++)
 		sb_add(&seen, press(&f, "<Space>"));
 	write_table_pane(&whole, f.ui);
 	sb_add_lines(&lines, &whole.lines);
@@ -446,7 +482,8 @@ int main(void)
 		cmocka_unit_test(predicted_harm__is_what_the_kill_does),
 		cmocka_unit_test(newest_writes__are_counted_and_told),
 		cmocka_unit_test(ranking__has_the_worst_first_and_follows_kills),
-		cmocka_unit_test(pairs__are_those_that_break_more_than_either_does),
+		cmocka_unit_test(pairs__are_complete_and_ranked_by_their_harm),
+		cmocka_unit_test(pairs__include_a_server_and_its_backup),
 		cmocka_unit_test(pair__is_jumped_to_and_killed_in_one_step),
 		cmocka_unit_test(ranking__of_nothing_at_all_has_no_other_level),
 		cmocka_unit_test(ranking__shows_the_effects_that_are_asked_for),

@@ -16,17 +16,14 @@
 #include "lib/wording.h"
 #include "ui/view/details/details_p.h"
 
-static void why_of_a_domain__says_which_side_it_is_on(void **state)
+static void a_partition__has_the_sides_of_whatif(void **state)
 {
 	(void)state;
 	struct fixture f = open_example();
 
 	press(&f, "/eu-2<Enter>X");
-	assert_shows(press(&f, "3"), "eu-2 is up, but cut off from everything outside it");
-	assert_shows(screen(&f), "kv/g1 and 1 more  shown as the other side sees it");
-	assert_shows(press(&f, "1/c<Enter>3"), "eu-2 is up, but cut off from everything outside it");
-	assert_shows(press(&f, "1g3"), "kv/g1 and 1 more  shown as the other side sees it");
-	assert_shows(press(&f, "1/us-1<Enter>3"), "kv/g1 and 1 more  shown as this side sees it");
+	assert_shows(press(&f, "3"), "1: eu-1 and us  clients can write");
+	assert_shows(screen(&f), "2: eu-2         clients can't write");
 	release(&f);
 }
 
@@ -121,7 +118,7 @@ static void what_is_down__is_found_among_many_services(void **state)
 		sb_addf(&text, "  s%d: {system: raft, replicas: [a-%d, b-%d, c-%d]}\n", i, i, i, i);
 	f = open_text(sb_text(&text), 80, 24, true);
 	press(&f, ":kill r1 b-300<Enter>");
-	assert_shows(press(&f, "3"), "> may lose: s300");
+	assert_shows(press(&f, "3"), "s300 stops and may lose data.\n  Service");
 	release(&f);
 }
 
@@ -156,7 +153,7 @@ static void killing__is_told_with_what_needs_what_it_kills(void **state)
 	struct fixture f = open_text(fenceless, 80, 24, true);
 
 	press(&f, ":kill west<Enter>");
-	assert_shows(press(&f, "gg3"), "`-front  " SAYS_QUORUM(1, 1) "  waits for db");
+	assert_shows(press(&f, "gg3"), "`-front  " SAYS_QUORUM(1, 1) "  " SAYS_WAITS_FOR " db");
 	assert_shows(press(&f, "1K2"), SAYS_WAITS_FOR " db");
 	release(&f);
 }
@@ -345,7 +342,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(services_that_would_be_hit__add_up),
 		cmocka_unit_test(key_bar__says_what_enter_does_with_a_reason),
-		cmocka_unit_test(why_of_a_domain__says_which_side_it_is_on),
+		cmocka_unit_test(a_partition__has_the_sides_of_whatif),
 		cmocka_unit_test(delays__are_counted_over_all_shards),
 		cmocka_unit_test(what_is_down__is_found_among_many_services),
 		cmocka_unit_test(rto__is_told_with_its_parts),

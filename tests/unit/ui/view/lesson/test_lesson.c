@@ -345,7 +345,7 @@ static void a_scenario__plays_as_slides_with_the_keys_of_the_explorer(void **sta
 	assert_shows(press(&f, ":scenario fire<Enter>"), "\n A bad day.\n");
 	assert_shows(press(&f, "]"), "step 1 of 2\n\n It burns.\n");
 	assert_shows(screen(&f), "\n ] next step   u back");
-	assert_shows(row(&f, "Quorum"), "site north south X east west");
+	assert_shows(row(&f, " Need "), "site north south X east west");
 	assert_shows(press(&f, "]u"), "step 1 of 2");
 	assert_shows(press(&f, "<Space>"), "Map  Replicas");
 	assert_int_equal(f.ui->marked.len, 1);
@@ -366,9 +366,9 @@ static void a_presenter__kills_a_domain_and_returns_to_the_scenario(void **state
 	(void)state;
 	assert_shows(press(&f, "o<Enter>P<Space><Right><Right>"), "K kill north");
 	assert_shows(press(&f, "K"), "This is a detour.");
-	assert_shows(row(&f, " db "), "1 up, needs 2 DOWN");
+	assert_shows(row(&f, " db "), "1/3 2 DOWN");
 	assert_shows(press(&f, "<PgUp>"), "east fails.");
-	assert_shows(row(&f, " db "), "2 up, needs 2");
+	assert_shows(row(&f, " db "), "2/3 2");
 	assert_shows(press(&f, "<Right><Right>K<Space>"), "east comes back.");
 	assert_true(all_is_up(f.ui));
 	release(&f);
@@ -578,12 +578,11 @@ static void a_lesson__shows_replicas_and_outcomes(void **state)
 
 	(void)state;
 	assert_hides(press(&f, "t"), "(power)"); /* hidden until the question is answered */
-	assert_hides(row(&f, "Quorum"), "If ");
-	assert_shows(row(&f, "mail"), "mail # L a1 # | R b1 | | R c1 | " SAYS_QUORUM(3, 2));
+	assert_hides(row(&f, " Need "), "If ");
+	assert_shows(row(&f, "mail"), "mail # L a1 # | R b1 | | R c1 | 3/3 2");
 	assert_shows(press(&f, "<Space><Space>"), "feed-7 (power)");
-	assert_shows(row(&f, "mail"), "mail | X a1 | | X b1 | | R c1 | " SAYS_QUORUM(1, 2) " DOWN");
-	assert_shows(row(&f, "chat"),
-	             "chat | X a1 | # L b2 # | R c1 | " SAYS_QUORUM(2, 2) " " SAYS_NO_SPARE);
+	assert_shows(row(&f, "mail"), "mail | X a1 | | X b1 | | R c1 | 1/3 2 DOWN");
+	assert_shows(row(&f, "chat"), "chat | X a1 | # L b2 # | R c1 | 2/3 2 " SAYS_NO_SPARE);
 	assert_hides(screen(&f), SAYS_WAY_OUT ":");
 	assert_shows(press(&f, "n"), SAYS_WAY_OUT ":  mail  " SAYS_BRING_BACK " feed-7");
 	assert_shows(screen(&f), "pauses:   chat  2 s");

@@ -312,10 +312,10 @@ static void a_detour__shows_who_catches_up_and_how_to_prevent_it(void **state)
 	assert_shows(press(&f, "t<Space><Space><Space><Space>t"),
 	             "next step: s3 in quorum-shop will get #13\n");
 	assert_shows(press(&f, ":kill s2<Enter>"), "before this step: s3 in quorum-shop\n");
-	assert_shows(row(&f, "DOWN"), "R s3 #13 1 up, needs 2 DOWN safe");
+	assert_shows(row(&f, "DOWN"), "R s3 #13 1/3 2 DOWN safe");
 	assert_shows(screen(&f), "press u twice, then type :kill s1 and kill s2\n");
 	assert_hides(press(&f, "uu:kill s1 and kill s2<Enter>"), "Caught up");
-	assert_shows(row(&f, "DOWN"), "R s3 #12 1 up, needs 2 DOWN may lose writes");
+	assert_shows(row(&f, "DOWN"), "R s3 #12 1/3 2 DOWN may lose writes");
 	assert_shows(press(&f, "t<Space><Space>t:kill s2<Enter>"), "quick-shop has lost nothing yet.");
 	release(&f);
 	f = open_file("topologies/lessons/7-backup.yaml", 80, 24, true);
@@ -338,7 +338,7 @@ static void a_step_without_effect__is_no_detour(void **state)
 
 	(void)state;
 	press(&f, "t<Space>t:kill b<Enter>t");
-	assert_shows(row(&f, "db  "), "L #13 R #13 R #12");
+	assert_shows(row(&f, "db  "), "L #13 # | R #13 | | R #12");
 	release(&f);
 }
 
@@ -458,10 +458,10 @@ static void whether_a_service_runs__is_a_column_of_the_picture(void **state)
 
 	(void)state;
 	assert_shows(press(&f, "t<Space><Space>"), "dc-1 fails. Does each service run?");
-	assert_shows(row(&f, "by-rack  "), "3 up, needs 2");
+	assert_shows(row(&f, "by-rack  "), "3/3 2");
 	press(&f, "<Right><Down><Right><Space>");
-	assert_shows(row(&f, "by-rack  "), "X m1 X m2 R m3 . . . . needs 2 DOWN, may lose writes");
-	assert_shows(row(&f, "by-dc  "), "2 up, needs 2 no spare");
+	assert_shows(row(&f, "by-rack  "), "X X R . . . . 1/3 2 DOWN may lose writes");
+	assert_shows(row(&f, "by-dc  "), "2/3 2 no spare");
 	assert_shows(row(&f, "you said"), "Runs by-rack: no (you said yes) by-dc: yes (right)");
 	release(&f);
 }
@@ -472,7 +472,7 @@ static void a_picture__has_what_is_lost_and_what_is_at_risk(void **state)
 
 	(void)state;
 	press(&f, ":scenario power-cut<Enter>]");
-	assert_shows(row(&f, "thumbnails  X"), "LOST, may lose more");
+	assert_shows(row(&f, "thumbnails  X"), "LOST, may lose");
 	assert_shows(screen(&f), "thumbnails (up to 30 s)");
 	release(&f);
 }

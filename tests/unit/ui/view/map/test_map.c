@@ -61,8 +61,9 @@ static void a_wide_table__keeps_the_present_beside_the_forecast(void **state)
 	assert_shows(screen(&f), "bring back west");
 	assert_shows(row(&f, "│ web"), "WAITS FOR db");
 	press(&f, "/east<Enter>");
-	assert_shows(row(&f, "│ db"), "no primary STALE READ-ONLY may lose 5 s → down, may lose all");
-	assert_shows(row(&f, "│ config"), "2 up, needs 2 no spare → down");
+	assert_shows(row(&f, "│ db"),
+	             "STALE READ-ONLY may lose 5 s no primary 0/1 1 → down → may lose all");
+	assert_shows(row(&f, "│ config"), "2/3 2 no spare 2→1 2 → down");
 	assert_shows(row(&f, "+1   1*"), "east");
 	release(&f);
 }
@@ -72,17 +73,17 @@ static void a_kill__crosses_out_marks_and_moves_no_cell(void **state)
 	struct fixture f = open_text(SHOP, 80, 24, false);
 
 	(void)state;
-	assert_shows(row(&f, " config "), "★●● 3 up, needs 2 → no spare");
+	assert_shows(row(&f, " config "), "★ ● ● 3→2 2 → no spare");
 	const struct service_columns before = MAP(f.ui)->service_columns;
 	const int x = MAP(f.ui)->table.x;
 
 	press(&f, "K");
-	assert_shows(row(&f, " config "), "★●✕ 2 up, needs 2 no spare");
+	assert_shows(row(&f, " config "), "★ ● ✕ 2/3 2 no spare");
 	assert_int_equal(MAP(f.ui)->table.x, x);
-	assert_memory_equal(MAP(f.ui)->service_columns.cells, before.cells, sizeof(before.cells));
+	assert_memory_equal(&MAP(f.ui)->service_columns.now, &before.now, sizeof(before.now));
 	press(&f, "u/east<Enter>K");
 	/* either could win the election */
-	assert_shows(row(&f, " config "), "✕●● 2 up, needs 2 no spare new leader");
+	assert_shows(row(&f, " config "), "✕ ● ● 2/3 2 no spare");
 	release(&f);
 }
 
@@ -94,7 +95,7 @@ static void quiz_mode__shows_marks_but_no_answer(void **state)
 	assert_hides(press(&f, "p"), "→ no spare");
 	assert_hides(screen(&f), "lose");
 	assert_hides(screen(&f), "why:");
-	assert_shows(row(&f, " config "), "★●● 3 up, needs 2");
+	assert_shows(row(&f, " config "), "★ ● ● 3/3 2 ok");
 	release(&f);
 }
 
@@ -132,19 +133,17 @@ static void too_many_services__have_the_worst_first_and_the_rest_counted(void **
 	struct fixture f = open_crowded(80, 24);
 
 	(void)state;
-	assert_shows(screen(&f), "more: 1 → read-only, 1 → waits, ");
-	assert_shows(screen(&f), "would stop: db, web\n");
-	assert_shows(press(&f, ":kill n3<Enter>"), "22 more: 19 DOWN, 3 ok");
-	assert_shows(screen(&f), "stopped:  files11, ");
+	assert_shows(screen(&f), "21 more → 2 stop (web, db), 1 may lose (db), 18 ok");
+	assert_shows(press(&f, ":kill n3<Enter>"), "21 more: 18 stopped, 18 may lose (files12 and");
 	assert_hides(screen(&f), "config");
 	press(&f, "u:kill w2<Enter>l");
 	assert_shows(screen(&f), ">web");
-	assert_shows(screen(&f), "22 more: 22 ok");
+	assert_shows(screen(&f), "21 more: 21 ok");
 	for (uint32_t i = 0; i < f.m->nservices; i++) {
 		assert_ptr_equal(map_selected_service(f.ui), &MAP(f.ui)->services.at[i]);
 		press(&f, "j");
 	}
-	assert_shows(screen(&f), "22 more: 1 READ-ONLY, 1 WAITS, 20 ok");
+	assert_shows(screen(&f), "21 more: 2 stopped (web, db), 1 may lose (db), 19 ok");
 	release(&f);
 }
 
@@ -157,8 +156,8 @@ static void narrow_screens__stack_the_lists_or_show_one(void **state)
 	assert_shows(screen(&f), "may lose 5 s");
 	ui_render(f.ui, 40, 12, &f.grid);
 	assert_shows(screen(&f), "→ services");
-	assert_hides(screen(&f), "no primary");
-	assert_shows(press(&f, "ll"), "no primary");
+	assert_hides(screen(&f), "READ-ONLY");
+	assert_shows(press(&f, "ll"), "READ-ONLY");
 	assert_hides(screen(&f), "DEAD");
 	release(&f);
 }
@@ -203,7 +202,7 @@ static void a_partition__numbers_its_sides_and_ends_with_the_same_key(void **sta
 
 	(void)state;
 	press(&f, "/west<Enter>X");
-	assert_shows(row(&f, "▾ west"), "west [2] CUT OFF");
+	assert_shows(row(&f, "▾ west"), "west 2 │");
 	assert_shows(press(&f, "g"), "sides: ");
 	press(&f, "u");
 	ARRAY_EACH(end, ends, COUNT_OF(ends)) {
@@ -332,10 +331,10 @@ static void spare_width__goes_to_the_next_forecast_and_then_to_the_machines(void
 
 	(void)state;
 	assert_hides(press(&f, "K/east<Enter>"), "○ e3");
-	assert_shows(row(&f, "│ db"), "✕ ○ no primary → down");
+	assert_shows(row(&f, "│ db"), "✕ ○ 0/1 1 → down");
 	ui_render(f.ui, 200, 36, &f.grid);
-	assert_shows(row(&f, "Quorum"), "Now Data Detail If east also fails");
-	assert_shows(row(&f, "│ db"), "✕ w2 ○ e3 no primary");
+	assert_shows(row(&f, " Need "), "Now Data Detail Up Need If east also fails");
+	assert_shows(row(&f, "│ db"), "✕ w2 ○ e3 0/1 1 STALE READ-ONLY may lose 5 s no primary");
 	release(&f);
 }
 
@@ -347,7 +346,7 @@ static void the_shard_of_the_marks__is_a_detail(void **state)
 
 	(void)state;
 	assert_hides(press(&f, ":kill west<Enter>"), "worst is");
-	assert_shows(row(&f, "│ kv"), "✕✕✕");
+	assert_shows(row(&f, "│ kv"), "✕ ✕ ✕ 0/3 2");
 	ui_render(f.ui, 200, 50, &f.grid);
 	assert_shows(row(&f, "│ kv"), "✕ w1 ✕ w2 ✕ w3");
 	assert_shows(row(&f, "│ kv"), "1 of 2 shards stops, worst is crowded");
@@ -361,20 +360,21 @@ static void a_second_kill__is_previewed_once_the_cursor_moves(void **state)
 	(void)state;
 	assert_shows(press(&f, "K/north<Enter>"), "If north also fails");
 	assert_shows(row(&f, "│ config"), "→ down");
-	assert_shows(row(&f, "│ db"), "no primary READ-ONLY may lose 5 s");
+	assert_shows(row(&f, "│ db"), "0/1 1 READ-ONLY may lose 5 s");
 	assert_hides(press(&f, "KK"), "also fails"); /* the result of the heal comes first */
 	assert_shows(row(&f, "│ config"), "no spare");
 	release(&f);
 }
 
-static void both_sides__have_a_row_in_the_smallest_pane(void **state)
+static void both_sides__are_in_the_tree_and_the_table(void **state)
 {
 	struct fixture f = open_crowded(80, 24);
 
 	(void)state;
-	assert_shows(press(&f, ":kill w2 e3<Enter>:isolate north<Enter>"), "sides:");
-	assert_shows(screen(&f), "[1] east and west: only config");
-	assert_shows(screen(&f), "[2] 30 of 33 accept writes in north");
+	press(&f, ":kill w2 e3<Enter>:isolate north<Enter>");
+	assert_shows(screen(&f), "db: both of its replicas were in e3 and w2");
+	assert_shows(row(&f, "▾ east"), "▾ east 1 │ web none");
+	assert_shows(row(&f, "▾ north"), "▾ north 2 │ files3 ! side 2 1/1 1 CUT OFF");
 	assert_shows(screen(&f), "way out:");
 	release(&f);
 }
@@ -402,7 +402,7 @@ int main(void)
 		cmocka_unit_test(spare_width__goes_to_the_next_forecast_and_then_to_the_machines),
 		cmocka_unit_test(the_shard_of_the_marks__is_a_detail),
 		cmocka_unit_test(a_second_kill__is_previewed_once_the_cursor_moves),
-		cmocka_unit_test(both_sides__have_a_row_in_the_smallest_pane),
+		cmocka_unit_test(both_sides__are_in_the_tree_and_the_table),
 		cmocka_unit_test(an_accepted_loss__comes_last),
 		cmocka_unit_test(a_kill__crosses_out_marks_and_moves_no_cell),
 		cmocka_unit_test(quiz_mode__shows_marks_but_no_answer),

@@ -113,10 +113,10 @@ static int find_word(const struct grid *g, int x, int y, const char *word)
 
 static void read_frame(const struct grid *g, struct positions *p)
 {
-	while (find_word(g, 0, p->heading_y, " Service") < 0)
+	while (find_word(g, 0, p->heading_y, " Need ") < 0)
 		assert_true(++p->heading_y < g->h);
-	p->divider_x = find_word(g, 0, p->heading_y, "| Service");
-	p->quorum_x = find_word(g, 0, p->heading_y, "Quorum");
+	p->divider_x = find_word(g, 0, p->heading_y, "| ");
+	p->quorum_x = find_word(g, 0, p->heading_y, " Up ");
 	for (p->pane_y = p->heading_y; find_word(g, 1, p->pane_y, "+--") != p->divider_x;)
 		assert_true(++p->pane_y < g->h);
 }
@@ -127,7 +127,7 @@ static struct positions read_positions(struct fixture *f)
 	struct positions p = {.is_partitioned = state_partitioned(f->s), .tree_top = map->list.top};
 
 	read_frame(&f->grid, &p);
-	p.verdict_x = map->service_columns.cells[MAP_COLUMN_STATE].x; /* a long title begins earlier */
+	p.verdict_x = map->service_columns.now.at[VERDICT_STATE].x; /* a long title begins earlier */
 	for (size_t i = map->service_list.top; i < list_end(&map->service_list); i++)
 		vec_push(&p.services, map->services.at[i].service);
 	VEC_EACH(row, &map->services)
@@ -146,9 +146,12 @@ static struct positions read_positions(struct fixture *f)
 
 static const char *check_frame(const struct positions *a, const struct positions *b)
 {
+	/* Writes and Side replace other columns during a partition */
+	if (a->is_partitioned != b->is_partitioned)
+		return a->heading_y != b->heading_y || a->pane_y != b->pane_y ? "a row" : NULL;
 	if (a->heading_y != b->heading_y || a->divider_x != b->divider_x || a->quorum_x != b->quorum_x)
 		return "the headings";
-	if (a->verdict_x != b->verdict_x && a->is_partitioned == b->is_partitioned)
+	if (a->verdict_x != b->verdict_x)
 		return "the verdicts";
 	return a->pane_y != b->pane_y ? "the pane" : NULL;
 }

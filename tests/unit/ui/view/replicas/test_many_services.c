@@ -145,9 +145,9 @@ static void the_dead_column__is_scrolled_to(void **state)
 	struct fixture f = open_sites(30, 80, 24);
 
 	(void)state;
-	assert_hides(row(&f, "Quorum"), "s29");
+	assert_hides(row(&f, " Need "), "s29");
 	press(&f, ":kill s29<Enter>");
-	assert_shows(row(&f, "Quorum"), ">s29");
+	assert_shows(row(&f, " Need "), ">s29");
 	assert_shows(row(&f, " etcd-29 "), "3X");
 	assert_string_equal(selected_name(&f), "s29");
 	press(&f, ":kill n2-1<Enter>");
@@ -166,7 +166,7 @@ static void a_failure_outside_of_the_zoom__ends_it(void **state)
 	assert_true(grid_is_zoomed(f.ui));
 	press(&f, ":kill s7<Enter>");
 	assert_false(grid_is_zoomed(f.ui));
-	assert_shows(row(&f, "Quorum"), "s7");
+	assert_shows(row(&f, " Need "), "s7");
 	release(&f);
 }
 
@@ -204,13 +204,13 @@ static void paging__keeps_the_selected_domain(void **state)
 
 	(void)state;
 	assert_shows(press(&f, "gl<PgDn><PgDn>"), "web-7");
-	assert_shows(row(&f, "Quorum"), "If s1 fails");
+	assert_shows(row(&f, " Need "), "If s1 fails");
 	assert_hides(press(&f, "<PgUp><PgUp>"), "web-7");
 	assert_string_equal(selected_name(&f), "s1");
 	press(&f, "gj");
 	assert_string_equal(selected_name(&f), "n0-1");
 	assert_shows(press(&f, "<PgDn><PgDn>"), "web-7");
-	assert_shows(row(&f, "Quorum"), "If n0-1 fails");
+	assert_shows(row(&f, " Need "), "If n0-1 fails");
 	press(&f, "j"); /* goes on with a row on the screen */
 	assert_int_equal(REPLICAS(f.ui)->list.cur, REPLICAS(f.ui)->list.top);
 	assert_true(REPLICAS(f.ui)->list.top > 0);
@@ -230,13 +230,13 @@ static void while_all_is_healthy__a_row_has_only_the_forecast(void **state)
 	ARRAY_EACH(w, widths, COUNT_OF(widths)) {
 		struct fixture f = open_grid(patroni, *w, 30, true);
 
-		assert_shows(row(&f, "Quorum"), "Quorum If r1 fails");
+		assert_shows(row(&f, " Need "), "Up Need If r1 fails");
 		assert_shows(row(&f, " orders "), "would lose 30 s");
 		assert_hides(screen(&f), "safe");
 		assert_hides(screen(&f), "lost");
 		press(&f, "K");
-		assert_shows(row(&f, "Quorum"), *w < 100 ? "Quorum Now" : "Quorum Now Data");
-		assert_hides(row(&f, "Quorum"), "If");
+		assert_shows(row(&f, " Need "), "Up Need Now Data");
+		assert_hides(row(&f, " Need "), "If");
 		assert_shows(row(&f, " orders  "), "LOST 30 s");
 		release(&f);
 	}
@@ -248,7 +248,7 @@ static void after_a_failure__a_wide_row_ends_with_the_selected_one(void **state)
 
 	(void)state;
 	press(&f, "Kl");
-	assert_shows(row(&f, "Quorum"), "Quorum Now Data If r2 also fails");
+	assert_shows(row(&f, " Need "), "Up Need Now Data Detail Up Need If r2 also fails");
 	release(&f);
 }
 
@@ -256,11 +256,11 @@ static void a_forecast__does_not_lose_the_same_writes_again(void **state)
 {
 	struct fixture f = open_grid("faultline: 1\nlevels: [rack]\ntopology: [r1, r2, r3, r4]\n"
 	                             "services: {orders: {system: patroni, replicas: [r1, r2, r3]}}\n",
-	                             160, 30, true);
+	                             180, 30, true);
 
 	(void)state;
 	press(&f, "Klll");
-	assert_shows(row(&f, "Quorum"), "If r4 also fails");
+	assert_shows(row(&f, " Need "), "If r4 also fails");
 	assert_shows(row(&f, " orders  "), "LOST 30 s");
 	assert_hides(row(&f, " orders  "), "would lose");
 	release(&f);
@@ -307,14 +307,14 @@ static void a_machine__is_named_only_if_that_tells_which_one_it_is(void **state)
 		"  b: {b-r1: [frankfurt-b-r1-h1], b-r2: [frankfurt-b-r2-h1]}\n"
 		"  c: {c1: [h1, h7], c2: [h1]}\n"
 		"services: {db: {replicas: [frankfurt-a-r1-h2, frankfurt-b-r1-h1, c1/h1]}}\n";
-	struct fixture f = open_grid(file, 80, 24, true);
+	struct fixture f = open_grid(file, 88, 24, true);
 
 	(void)state;
 	assert_shows(row(&f, " db "), "db L ..h2 R ..b-r1-h1 R c1/h1 ");
 	release(&f);
 }
 
-static void a_quorum_without_room__is_in_the_pane(void **state)
+static void a_quorum_without_room__is_below_its_row(void **state)
 {
 	struct fixture f = open_grid(
 		"faultline: 1\nlevels: [dc, node]\ntopology: {x: [x1], y: [y1], z: [z1]}\n"
@@ -323,8 +323,8 @@ static void a_quorum_without_room__is_in_the_pane(void **state)
 
 	(void)state;
 	press(&f, "K");
-	assert_shows(row(&f, "X x1"), "R z1 SOME REQUESTS FAIL, LOST 1 s");
-	assert_shows(press(&f, "j"), "needs 1 locally; 2 of 3 do");
+	assert_shows(row(&f, "0/1"), "0/1 need 1 SOME REQUESTS FAIL, LOST 1 s");
+	assert_shows(press(&f, "j"), "0 up in x, needs 1");
 	release(&f);
 }
 
@@ -363,7 +363,7 @@ int main(void)
 		cmocka_unit_test(the_pane__has_the_harm_that_the_grid_lacks),
 		cmocka_unit_test(counts_below_the_columns__say_what_they_count),
 		cmocka_unit_test(a_machine__is_named_only_if_that_tells_which_one_it_is),
-		cmocka_unit_test(a_quorum_without_room__is_in_the_pane),
+		cmocka_unit_test(a_quorum_without_room__is_below_its_row),
 		cmocka_unit_test(the_badge__has_what_is_known_and_the_headline_the_doubt),
 	};
 

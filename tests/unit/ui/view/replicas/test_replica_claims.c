@@ -103,6 +103,7 @@ struct claim {
 	int y;
 	json_t *answer;
 	char verdicts[VERDICT_COLUMNS][SCREEN_W];
+	bool has_long_state;
 };
 
 static void must_hold(const struct claim *c, bool holds, const char *what)
@@ -240,9 +241,10 @@ static void compare_marks(const struct claim *c, struct compared *n)
 	     sum_of(marks, "LRWSBN/_#X") == json_integer_value(json_object_get(c->answer, "replicas")));
 	if (is(c, "status", "split"))
 		return;
-	/* all sides of a partition that stops a shard are drawn alike */
+	/* all sides of a partition that stops a shard are drawn alike; instances count on any side */
 	const bool is_level = state_partitioned(c->w->s) &&
-	                      !strcmp(json_string_value(json_object_get(c->answer, "writes")), "no");
+	                      (is(c, "writes", "no") ||
+	                       snapshot_of_shard(c->w->s, c->shard).is_stateless);
 
 	MUST(c, is_level || sum_of(marks, "LRWSB") <= live); /* or else it may mark another side */
 	MUST(c, live <= sum_of(marks, is_level ? "LRWSBN_" : "LRWSBN"));
@@ -256,48 +258,32 @@ static void compare_marks(const struct claim *c, struct compared *n)
 
 /* ---- verdicts ---- */
 
-/* Returns whether the cell says that the quorum is there. Sets its numbers, or leaves them. */
-static bool read_quorum(const char *cell, long *ret_up, long *ret_needed)
-{
-	const char *text = strchr(cell, ':') ? strchr(cell, ':') + 2 : cell;
-	const char *needs = strstr(text, SAYS_NEEDS);
-
-	if (has(text, "primary") || has(text, "no leader"))
-		return !has(text, "down") && !has(text, "no ");
-	if (needs == text) { /* "needs 2 in each az, one has 1" */
-		*ret_needed = atol(needs + strlen(SAYS_NEEDS));
-		*ret_up = atol(strstr(text, "has ") + 4);
-	} else {
-		*ret_needed = needs ? atol(needs + strlen(SAYS_NEEDS)) : 1;
-		*ret_up = atol(text + strcspn(text, "0123456789"));
-	}
-	return *ret_up >= *ret_needed;
-}
-
 static void compare_quorum(const struct claim *c, struct compared *n)
 {
-	const char *cell = c->verdicts[VERDICT_QUORUM], *why = text_of(c, "why");
-	enum text_style style =
-		grid_at(&c->w->grid, REPLICAS(c->w->ui)->layout.verdicts[0].x, c->y)->style;
-	long up = -1, needed = -1, have, need;
+	const struct rect at = REPLICAS(c->w->ui)->layout.now.at[VERDICT_UP];
+	const char *why = text_of(c, "why");
+	const enum text_style style = grid_at(&c->w->grid, at.x + at.w / 2, c->y)->style;
+	long up, of, needed = atol(c->verdicts[VERDICT_NEED]), have, need;
 	int end = 0;
 
-	MUST(c, is(c, "status", "split") == (has(cell, " primaries") || has(cell, " sides write")));
+	MUST(c, is(c, "status", "split") == has(c->verdicts[VERDICT_UP], "-"));
 	n->sides += is(c, "status", "split");
 	if (is(c, "status", "split"))
 		return;
-	bool holds = read_quorum(cell, &up, &needed);
-	bool works = is(c, "status", "ok") || is(c, "status", "degraded") || is(c, "status", "at-risk");
+	MUST(c, sscanf(c->verdicts[VERDICT_UP], "%ld/%ld", &up, &of) == 2 && up <= of && needed > 0);
+	const bool holds = up >= needed;
+	const bool works = is(c, "status", "ok") || is(c, "status", "degraded") ||
+	                   is(c, "status", "at-risk");
 
 	MUST(c, holds == (style != STYLE_STOPS));
 	MUST(c, up <= json_integer_value(json_object_get(c->answer, "live")) || has(why, "arbiter") ||
-	            (!holds && has(why, "unreachable"))); /* it may count another side */
-	if (works)
+	            (state_partitioned(c->w->s) && !works)); /* it may count another side */
+	if (works && !is(c, "writes", "partial") && !is(c, "reads", "partial"))
 		MUST(c, holds);
 	if (is(c, "writes", "no") && holds) /* nothing stops without a visible reason */
-		MUST(c, has(c->verdicts[VERDICT_NOW], "WAITS"));
+		MUST(c, has(c->verdicts[VERDICT_STATE], "WAITS"));
 	if (sscanf(why, "only %ld of the %ld %*s needed to read or write%n", &have, &need, &end) == 2 &&
-	    end && up >= 0 && !has(cell, "in sync") && !has(cell, "in each") && !has(cell, "quorum in")) {
+	    end && snapshot_of_shard(c->w->s, c->shard).quorum.unit == UNIT_VOTES) {
 		MUST(c, up == have && needed == need);
 		n->numbers++;
 	}
@@ -318,7 +304,7 @@ static void compare_now(const struct claim *c, struct compared *n)
 		{"down", "DOWN"},           {"read-only", "READ-ONLY"}, {"stale", "STALE READ-ONLY"},
 		{"write-only", "NO READS"}, {"split", "SPLIT BRAIN"},
 	};
-	const char *cell = c->verdicts[VERDICT_NOW];
+	const char *cell = c->verdicts[VERDICT_STATE];
 
 	n->waits += has(cell, SAYS_WAITS_FOR);
 	if (is(c, "status", "down") && is(c, "reads", "stale")) { /* replicas that wait to start */
@@ -348,6 +334,8 @@ static void compare_data(const struct claim *c, struct compared *n)
 	char time[32];
 
 	if (is(c, "data", "safe")) {
+		if (c->has_long_state) /* it has taken the room of "safe" */
+			return;
 		if (!*cell || has(cell, "in doubt") || has(cell, "may be worse"))
 			MUST(c, has_deciding_unknown(c));
 		else
@@ -364,7 +352,7 @@ static void compare_data(const struct claim *c, struct compared *n)
 	} else if (is_permanent && !o->loss.is_for_good &&
 	           (o->loss.final_verdict != o->loss.verdict || o->loss.final_rpo != o->loss.rpo)) {
 		/* a part is lost, and more is missing */
-		MUST(c, has(cell, "may lose ") || (has(cell, "LOST ") && !is(c, "data", "lost")));
+		MUST(c, has(cell, "may lose") || (has(cell, "LOST ") && !is(c, "data", "lost")));
 		MUST(c, has(cell, "*") || has(cell, ", "));
 		return;
 	}
@@ -376,6 +364,20 @@ static void compare_data(const struct claim *c, struct compared *n)
 	MUST(c, has(cell, is_permanent ? "LOST " : "may lose "));
 	duration_text((duration)(json_number_value(rpo) * 1e6 + 0.5), time);
 	MUST(c, has(cell, json_number_value(rpo) > 0 ? time : is(c, "status", "split") ? "" : "writes"));
+}
+
+/* A state that fills the gap after its column runs into Data. */
+static void read_long_state(struct claim *c, const struct verdict_columns *columns)
+{
+	const struct rect state = columns->at[VERDICT_STATE], data = columns->at[VERDICT_DATA];
+	char gap[SCREEN_W];
+
+	read_text(&c->w->grid, state.x + state.w, c->y, data.x - state.x - state.w, gap);
+	c->has_long_state = *gap;
+	if (!c->has_long_state)
+		return;
+	read_text(&c->w->grid, state.x, c->y, data.x + data.w - state.x, c->verdicts[VERDICT_STATE]);
+	*c->verdicts[VERDICT_DATA] = '\0';
 }
 
 static void compare_shard(const struct world *w, uint32_t shard, struct compared *n)
@@ -391,8 +393,9 @@ static void compare_shard(const struct world *w, uint32_t shard, struct compared
 	if (c.line->nrows > 1) /* it shows the worst of them */
 		return;
 	MUST(&c, !is_summary(c.line));
-	for (enum verdict_column k = 0; k < VERDICT_FORECAST; k++)
-		read_text(&w->grid, l->verdicts[k].x, c.y, l->verdicts[k].w, c.verdicts[k]);
+	for (enum verdict_column k = 0; k < VERDICT_COLUMNS; k++)
+		read_text(&w->grid, l->now.at[k].x, c.y, l->now.at[k].w, c.verdicts[k]);
+	read_long_state(&c, &l->now);
 	compare_marks(&c, n);
 	compare_quorum(&c, n);
 	compare_now(&c, n);
@@ -445,7 +448,7 @@ static void check_forecasts(const struct world *w, struct compared *n)
 
 static bool shows_whole_grid(const struct replicas *v)
 {
-	return v->layout.verdicts[VERDICT_DATA].w && v->layout.columns.len == v->columns.all.len;
+	return v->layout.forecast != FORECAST_INSIDE && v->layout.columns.len == v->columns.all.len;
 }
 
 static void grid__agrees_with_whatif(void **state)

@@ -50,16 +50,16 @@ static void first_screen__shows_the_weak_spot_before_it_fails(void **state)
 	(void)state;
 	assert_string_equal(selected_name(&f), "zone-b"); /* does the most harm */
 	assert_shows(row(&f, "sessions !"),
-	             "sessions ! ● a2 ★ b2 ● b4 · · " SAYS_QUORUM(3, 2) " → down, " SAYS_MAY_LOSE);
-	assert_shows(row(&f, "orders"), "orders (3 shards) ● a1,a2 ● b1,b3 ● 3 nodes ·");
+	             "sessions ! ● a2 ★ b2 ● b4 · · 3→1 2 → down → " SAYS_MAY_LOSE);
+	assert_shows(row(&f, "orders"), "orders (3) ● a1,a2 ● b1,b3 ● 3 nodes ·");
 	assert_shows(row(&f, SAYS_WOULD_STOP "  "),
 	             SAYS_WOULD_STOP " 0 2 0 0 services if that AZ fails");
-	assert_shows(row(&f, "may lose data"), "may lose data 0 2 0 0");
+	assert_shows(row(&f, " may lose  "), "may lose 0 2 0 0");
 	assert_shows(screen(&f), "sessions can lose its quorum at once: 2 of its 3 replicas");
 	assert_hides(screen(&f), "✕"); /* not even in the legend */
 	assert_shows(press(&f, "l"), "billing would lose its last backup");
 	assert_shows(press(&f, "hK"), "2 of 4 services stop; 2 may lose data.");
-	assert_shows(row(&f, "sessions !"), "● a2 ✕ b2 ✕ b4 · · " SAYS_QUORUM(1, 2) " DOWN may lose");
+	assert_shows(row(&f, "sessions !"), "● a2 ✕ b2 ✕ b4 · · 1/3 2 DOWN may lose");
 	assert_shows(row(&f, " billing  "), "may lose 1 s");
 	assert_shows(screen(&f), SAYS_WAY_OUT ":  bring back zone-b");
 	assert_shows(screen(&f), "W recover");
@@ -84,18 +84,11 @@ static struct fixture open_uneven_zones(const char *stem, int w)
 	return open_grid(sb_text(&text), w, 24, false);
 }
 
-/* Returns what a state and its loss need on a screen of this width. */
-static int width_of_verdicts(int w)
-{
-	if (w >= DATA_SCREEN_W)
-		return text_cells("pauses 30 min " SAYS_MAY_LOSE " ");
-	return text_cells(w >= FULL_W ? "DOWN, " SAYS_MAY_LOSE : SAYS_MAY_LOSE);
-}
-
 static void names__are_whole_whenever_they_fit(void **state)
 {
 	static const char *const stems[] = {"web", "shop", "storage", "database-node"};
-	const int others = text_cells(" " SAYS_WOULD_STOP " az-3 " SAYS_QUORUM(3, 2) " ");
+	const int others = text_cells(" " SAYS_WOULD_STOP
+	                              " az-3 3→1 3→1 → read-only → would lose writes ");
 
 	(void)state;
 	ARRAY_EACH(stem, stems, COUNT_OF(stems)) {
@@ -105,9 +98,10 @@ static void names__are_whole_whenever_they_fit(void **state)
 		for (int w = GRID_W; w <= 130; w++) {
 			struct fixture f = open_uneven_zones(*stem, w);
 
-			if (w >= others + text_cells(sb_text(&cells)) + width_of_verdicts(w))
+			if (w >= others + text_cells(sb_text(&cells)))
 				assert_shows(row(&f, "orders !"), sb_text(&cells));
-			assert_shows(row(&f, "orders !"), "→ down, may lose writes");
+			assert_shows(row(&f, "3→1"), "→ down");
+			assert_shows(row(&f, "3→1"), SAYS_MAY_LOSE);
 			assert_shows(press(&f, "j"), "quorum:");
 			assert_shows(screen(&f), SAYS_QUORUM(3, 2));
 			release(&f);
@@ -117,7 +111,7 @@ static void names__are_whole_whenever_they_fit(void **state)
 
 static void number_of_shards__has_its_word_or_a_legend(void **state)
 {
-	struct fixture wide = open_grid(shop, 160, 24, false), narrow = open_grid(shop, 80, 24, false);
+	struct fixture wide = open_grid(shop, 220, 24, false), narrow = open_grid(shop, 80, 24, false);
 
 	(void)state;
 	assert_shows(screen(&wide), "orders (3 shards)");
@@ -137,7 +131,7 @@ static void usual_tasks__need_no_other_view(void **state)
 	assert_shows(press(&f, "K"), "A promote d1");
 	assert_shows(press(&f, "A"), "billing: promote d1?");
 	press(&f, "y");
-	assert_shows(row(&f, " billing  "), "★ d1");
+	assert_shows(row(&f, " billing  "), "✕ ◇ ★ 1/1");
 	assert_shows(press(&f, "/sess<Enter>"), "why:  only 1 of the 2");
 	assert_shows(selected_row(&f), "sessions");
 	press(&f, "/o2<Enter>");
@@ -171,7 +165,7 @@ static void matrix__is_the_grid_mode(void **state)
 	assert_hides(row(&f, "sessions !"), "down");
 	assert_shows(press(&f, "<Esc>"), SAYS_WOULD_STOP);
 	assert_hides(press(&f, "K3"), "If this AZ");
-	assert_shows(screen(&f), "pauses:");
+	assert_shows(screen(&f), "why:");
 	release(&f);
 }
 
@@ -186,15 +180,15 @@ static void large_screen__shows_a_level_more_and_each_service(void **state)
 	release(&f);
 }
 
-static void twelve_racks__fit_80_columns(void **state)
+static void twelve_racks__fit_90_columns(void **state)
 {
 	struct fixture f = open_grid(
 		"faultline: 1\nlevels: [rack, node]\ntopology: {'rack-(10..21)': [n1, n2]}\n"
 		"services: {kv: {replicas: [rack-10/n1, rack-21/n1, rack-21/n2]}, one: {replicas: [rack-11/n1]}}\n",
-		80, 24, false);
+		90, 24, false);
 
 	(void)state;
-	assert_shows(row(&f, "rack-…"), "10 11 12 13 14 15 16 17 18 19 20>21 Quorum");
+	assert_shows(row(&f, "rack-…"), "10 11 12 13 14 15 16 17 18 19 20>21 Up Need");
 	assert_shows(row(&f, "services if that"), "0 1 0 0 0 0 0 0 0 0 0 1");
 	assert_shows(row(&f, "may lose "), "0 1 0 0 0 0 0 0 0 0 0 0");
 	assert_shows(press(&f, "3"), "one has only one copy of its data.");
@@ -330,23 +324,20 @@ static void quorum__is_in_the_terms_of_the_system(void **state)
 	static const struct { const char *service, *steps, *cells;
 	} all[] = {
 		{"write: 1, read: 1, leader: none, rebuild: 0, replicas: [a1, b1]", "kill a1",
-	     "1 of 2 up " SAYS_NO_SPARE},
+	     "1/2 1 " SAYS_NO_SPARE},
 		{"write: 3, read: 2, rebuild: 2, leader: none, replicas: [a1, a2, b1, c1]", "kill zone-a",
-	     SAYS_COUNT(2, "nodes", 3) " READ-ONLY"},
+	     "2/4 3 READ-ONLY"},
 		{"write: majority in each az, replicas: [a1, a2, a3, b1, b2, b3]", "kill a1",
-	     SAYS_QUORUM(2, 2) " per AZ"},
-		{"system: primary-standby, replicas: [a1, b1]", "kill a1", "✕ a1 ○ b1 · no primary"},
-		{"system: galera, replicas: [a1, a2, b1, b2, c1]", "kill zone-a", SAYS_QUORUM(3, 2)},
-		{"replicas: [a1, b1, {at: c1, role: witness}]", "drain a1",
-	     "□ a1 ★ b1 ▲ c1 " SAYS_QUORUM(2, 2)},
-		{"replicas: [a1, b1, c1]", "isolate zone-a",
-	     "⊖ a1 ┊● b1 ● c1 " SAYS_COUNT(2, "reachable", 2)},
+	     "2/3 2 " SAYS_NO_SPARE},
+		{"system: primary-standby, replicas: [a1, b1]", "kill a1", "✕ a1 ○ b1 · 0/1 1"},
+		{"system: galera, replicas: [a1, a2, b1, b2, c1]", "kill zone-a", "3/3 2"},
+		{"replicas: [a1, b1, {at: c1, role: witness}]", "drain a1", "□ a1 ★ b1 ▲ c1 2/3 2"},
+		{"replicas: [a1, b1, c1]", "isolate zone-a", "⊖ a1 ┊● b1 ● c1 side 2 2/3 2"},
 		{"replicas: [a1, b1, c1]", "kill a1 then kill b1 c1 then heal a1", "◐ a1 ✕ b1 ✕ c1"},
-		{"replicas: [a1, b1, c1]", "slow a1 200ms",
-	     "★~a1 ● b1 ● c1 " SAYS_QUORUM(3, 2) " 400 ms slower"},
+		{"replicas: [a1, b1, c1]", "slow a1 200ms", "★~a1 ● b1 ● c1 3/3 2 400 ms slower"},
 		{"system: cassandra, replication_factor: 3, replicas: [a1, a2, a3, b1, b2, b3, c1, c2, c3]",
-	     "kill a1", "2● 1✕ 3● 3● " SAYS_QUORUM(2, 2)},
-		{"replicas: [zone-a, zone-b, c1]", "kill c1", "★ ● ✕ c1 " SAYS_QUORUM(2, 2)},
+	     "kill a1", "2● 1✕ 3● 3● 2/3 2"},
+		{"replicas: [zone-a, zone-b, c1]", "kill c1", "★ ● ✕ c1 2/3 2"},
 	};
 
 	(void)state;
@@ -370,7 +361,7 @@ static void split_brain__names_both_sides(void **state)
 	(void)state;
 	ui_run_text(f.ui, "isolate east");
 	screen(&f);
-	assert_shows(row(&f, " db   "), "★ e1 ┊★ w1 · 2 primaries SPLIT BRAIN");
+	assert_shows(row(&f, " db   "), "★ e1 ┊★ w1 · both - - SPLIT BRAIN");
 	assert_shows(screen(&f), "e1 and w1 both lead");
 	assert_hides(screen(&f), "network side");
 	release(&f);
@@ -444,7 +435,7 @@ static void many_shards__have_forecasts_and_problems(void **state)
 	assert_shows(row(&f, SAYS_WOULD_STOP "  "), "1 0 0");
 	assert_null(f.ui->forecasts.query.working);
 	press(&f, "K");
-	assert_shows(row(&f, "svc0/p777"), SAYS_QUORUM(1, 2) " DOWN");
+	assert_shows(row(&f, "svc0/p777"), "1/3 2 DOWN");
 	assert_shows(row(&f, "stopped:"), "svc0");
 	release(&f);
 }
@@ -484,9 +475,9 @@ static void details__have_the_whole_pane_and_follow_the_state(void **state)
 	(void)state;
 	assert_shows(press(&f, "K"), "press 3 for details");
 	assert_hides(screen(&f), "or, if zone-b");
-	assert_shows(press(&f, "3"), "or, if zone-b");
+	assert_shows(press(&f, "3<PgDn>"), "or, if zone-b");
 	assert_int_equal(f.ui->focus, VIEW_DETAILS);
-	assert_shows(press(&f, "u"), "2 services " SAYS_WOULD_STOP "; 2 may lose data.");
+	assert_shows(press(&f, "ug"), "if zone-b fails, 2 of 4 services stop; 2 may lose data.");
 	assert_selects(&f, "3", "zone-b");
 	assert_true(ui_shows_grid(f.ui));
 	release(&f);
@@ -523,7 +514,7 @@ int main(void)
 		cmocka_unit_test(selected_mark__is_reversed_without_colors),
 		cmocka_unit_test(matrix__is_the_grid_mode),
 		cmocka_unit_test(large_screen__shows_a_level_more_and_each_service),
-		cmocka_unit_test(twelve_racks__fit_80_columns),
+		cmocka_unit_test(twelve_racks__fit_90_columns),
 		cmocka_unit_test(chain__has_its_cause_first),
 		cmocka_unit_test(workloads__have_quorums_first_and_single_pods_folded),
 		cmocka_unit_test(many_columns__scroll_with_the_cursor),

@@ -1,0 +1,88 @@
+/*
+ * whatif_details - the text of `whatif --verbose` for what the pane describes: the present, or the
+ * state after the previewed step. A child process writes it, with a row for each step's answer.
+ */
+#include "ui/view/details/details_p.h"
+
+#include "output/whatif/whatif_report.h"
+#include "ui/view/view_p.h"
+
+static bool has_preview(const struct ui *ui)
+{
+	return ui_explains_domains(ui) && details_selected_shard(ui) == NO_SHARD &&
+	       has_step_to_forecast(ui) && !is_about_present(ui);
+}
+
+uint64_t details_identify_preview(const struct ui *ui)
+{
+	uint64_t key = 0;
+
+	ARRAY_EACH(a, ui->step.actions.at, has_preview(ui) ? ui->step.actions.len : 0)
+		key = hash_mix(key ^ hash_pair(a->place, a->verb + 1u));
+	return key;
+}
+
+static void write_answer(void *out, struct document *answer)
+{
+	CLEANUP(sb_release) struct strbuf bytes = {0};
+
+	pack_document(&bytes, answer);
+	query_write_row(out, bytes.text, bytes.len, NULL, 0);
+}
+
+int details_ask_whatif(void *context, FILE *out)
+{
+	const struct ui *ui = context;
+	struct state *s = state_new(state_first_engine(ui->state));
+	CLEANUP(vec_release) step_list steps = {0};
+
+	for (size_t i = 0; i < state_position(ui->state); i++)
+		vec_push(&steps, *state_step_at(ui->state, i));
+	if (has_preview(ui))
+		vec_push(&steps, (struct step){ui->step.actions.at, (uint32_t)ui->step.actions.len});
+	whatif_describe(
+		(struct answer_sink){write_answer, out}, s,
+		&(struct whatif_question){.steps = steps.at, .nsteps = steps.len, .detail = DETAIL_ALL});
+	state_free(s);
+	return 0;
+}
+
+/* A quiz leaves the way out to the class. */
+static void write_answer_of_row(struct ui *ui, enum details_section section, size_t row)
+{
+	CLEANUP(document_release) struct document answer = {.model = ui->m};
+
+	unpack_document(query_record(&ui->queries[VIEW_DETAILS], row), &answer);
+	VEC_KEEP(line, &answer.lines, line->label != LABEL_WAY_OUT || !ui->lasting.forecasts_hidden);
+	details_write_gap(ui);
+	details_write(ui, section, &answer);
+}
+
+void details_write_whatif(struct ui *ui)
+{
+	const struct background_query *q = view_query(ui, VIEW_DETAILS);
+	CLEANUP(document_release) struct document note = {.model = ui->m};
+
+	if (!q || q->working || q->why) {
+		if (q && q->why)
+			document_line(&note, LABEL_NOT_CHECKED, "the answer of whatif: %s", q->why);
+		else
+			note.headline = glyph(ui->ascii, GLYPH_PENDING);
+		details_write(ui, DETAILS_WHATIF, &note);
+		return;
+	}
+	write_answer_of_row(ui, DETAILS_WHATIF, q->rows.len - 1);
+}
+
+void details_write_earlier_steps(struct ui *ui)
+{
+	const struct background_query *q = view_query(ui, VIEW_DETAILS);
+
+	if (!q || q->working || q->why || q->rows.len < 2)
+		return;
+	details_write_gap(ui);
+	details_write(ui, DETAILS_EARLIER,
+	              &(struct document){.headline = "Earlier steps, from the first:"});
+	for (size_t row = 0; row + 1 < q->rows.len; row++)
+		write_answer_of_row(ui, DETAILS_EARLIER, row);
+}

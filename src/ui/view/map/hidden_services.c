@@ -1,0 +1,210 @@
+/* hidden_services - the table's last row, which counts the services without a row by their harm */
+#include "ui/view/map/map_p.h"
+
+#include "base/text.h"
+#include "output/words/name_words.h"
+#include "output/words/outcome_text.h"
+
+/* In the order of the row. A service has one state, and can also have each kind of loss. */
+enum hidden_kind {
+	HIDDEN_SPLIT,
+	HIDDEN_STOPPED,
+	HIDDEN_LOST,
+	HIDDEN_MAY_LOSE,
+	HIDDEN_CUT_OFF, /* from here on, they have no names, and can be left out */
+	HIDDEN_IMPAIRED,
+	HIDDEN_IN_DOUBT,
+	HIDDEN_NO_SPARE, /* from here on, they only get the room that names leave */
+	HIDDEN_DEGRADED,
+	HIDDEN_OK,
+	HIDDEN_KINDS
+};
+
+static const struct {
+	const char *word, *future_word;
+	enum text_style style;
+} hidden_kinds[HIDDEN_KINDS] = {
+	[HIDDEN_SPLIT] = {"split", "split", STYLE_STOPS},
+	[HIDDEN_STOPPED] = {"stopped", "stop", STYLE_STOPS},
+	[HIDDEN_LOST] = {"LOST", "would lose", STYLE_LOSES},
+	[HIDDEN_MAY_LOSE] = {"may lose", "may lose", STYLE_LOSES},
+	[HIDDEN_CUT_OFF] = {"cut off", "cut off", STYLE_STOPS},
+	[HIDDEN_IMPAIRED] = {"impaired", "impaired", STYLE_AT_RISK},
+	[HIDDEN_IN_DOUBT] = {WORD_IN_DOUBT, WORD_IN_DOUBT, STYLE_AT_RISK},
+	[HIDDEN_NO_SPARE] = {"no spare", "no spare", STYLE_FAINT},
+	[HIDDEN_DEGRADED] = {"degraded", "degraded", STYLE_FAINT},
+	[HIDDEN_OK] = {"ok", "ok", STYLE_FAINT},
+};
+
+struct hidden_group {
+	VEC(uint32_t) services;
+	bool is_shown;
+	size_t nnamed;
+};
+
+struct hidden_row {
+	struct hidden_group of[HIDDEN_KINDS];
+	bool is_forecast;
+};
+
+static void hidden_row_release(struct hidden_row *h)
+{
+	ARRAY_EACH(group, h->of, HIDDEN_KINDS)
+		vec_free(&group->services);
+}
+
+/* ---- counting ---- */
+
+/* Returns the kind of a service that has neither stopped nor split. */
+static enum hidden_kind kind_of_running(const struct service_health *c, bool is_in_doubt)
+{
+	const enum health state = health_of_state(c);
+
+	if (state == HEALTH_CUT_OFF)
+		return HIDDEN_CUT_OFF;
+	if (state >= HEALTH_SLOW || c->handicap)
+		return HIDDEN_IMPAIRED;
+	if (is_in_doubt)
+		return HIDDEN_IN_DOUBT;
+	return state == HEALTH_NO_SPARE ? HIDDEN_NO_SPARE :
+	       state == HEALTH_DEGRADED ? HIDDEN_DEGRADED :
+	                                  HIDDEN_OK;
+}
+
+static void count_hidden(struct hidden_row *h, const struct ui *ui, const struct service_row *row,
+                         const struct cached_forecast *f)
+{
+	const struct service_change change = f ? change_of_service_row(row, f) :
+	                                         (struct service_change){.then = row->now};
+	const struct service_health *c = &change.then;
+	bool is[HIDDEN_KINDS] = {[HIDDEN_SPLIT] = (c->flags & SHARD_SPLIT) != 0,
+	                         [HIDDEN_STOPPED] = c->stopped > 0,
+	                         [HIDDEN_LOST] = missing_data_is_permanent(c->missing),
+	                         [HIDDEN_MAY_LOSE] = (c->missing.flags & PENDING_LOSS_FLAGS) != 0};
+
+	if (!is[HIDDEN_SPLIT] && !is[HIDDEN_STOPPED]) {
+		const enum hidden_kind kind = kind_of_running(
+			c, change.is_in_doubt || is_in_doubt_now(ui, row->service));
+
+		is[kind] = kind < HIDDEN_NO_SPARE || !c->missing.flags;
+	}
+	for (enum hidden_kind kind = 0; kind < HIDDEN_KINDS; kind++)
+		if (is[kind])
+			vec_push(&h->of[kind].services, row->service);
+}
+
+/* ---- the text ---- */
+
+/* Adds "3 stopped (db and 2 more)". */
+static void add_hidden_group(struct strbuf *sb, const struct ui *ui, const struct hidden_row *h,
+                             enum hidden_kind kind)
+{
+	const struct hidden_group *group = &h->of[kind];
+
+	sb_addf(sb, "%zu %s", group->services.len,
+	        h->is_forecast ? hidden_kinds[kind].future_word : hidden_kinds[kind].word);
+	for (size_t i = 0; i < group->nnamed; i++) {
+		sb_add(sb, i ? ", " : " (");
+		sb_add_row_name(sb, ui->m, group->services.at[i]);
+	}
+	if (group->nnamed && group->nnamed < group->services.len)
+		sb_addf(sb, " and %zu more", group->services.len - group->nnamed);
+	sb_add(sb, group->nnamed ? ")" : "");
+}
+
+static int width_of_hidden_row(const struct ui *ui, const struct hidden_row *h)
+{
+	CLEANUP(sb_release) struct strbuf text = {0};
+
+	for (enum hidden_kind kind = 0; kind < HIDDEN_KINDS; kind++) {
+		if (!h->of[kind].is_shown)
+			continue;
+		sb_add(&text, text.len ? ", " : "");
+		add_hidden_group(&text, ui, h, kind);
+	}
+	return text_cells(sb_text(&text));
+}
+
+static void show_counts(struct hidden_row *h, const struct ui *ui, enum hidden_kind first,
+                        enum hidden_kind end, int cells)
+{
+	for (enum hidden_kind kind = first; kind < end; kind++) {
+		h->of[kind].is_shown = h->of[kind].services.len > 0;
+		h->of[kind].is_shown &= kind < HIDDEN_CUT_OFF || width_of_hidden_row(ui, h) <= cells;
+	}
+}
+
+/* Names as many as fit. All of them can be shorter than a list that ends with a count. */
+static void show_names(struct hidden_row *h, const struct ui *ui, enum hidden_kind kind, int cells)
+{
+	struct hidden_group *group = &h->of[kind];
+
+	group->nnamed = MIN(group->services.len, (size_t)larger(cells, 0) / text_cells("a, "));
+	while (group->nnamed && width_of_hidden_row(ui, h) > cells)
+		group->nnamed--;
+}
+
+static void fit_hidden_row(struct hidden_row *h, const struct ui *ui, int cells)
+{
+	static const enum hidden_kind named[] = {HIDDEN_LOST, HIDDEN_MAY_LOSE, HIDDEN_SPLIT,
+	                                         HIDDEN_STOPPED};
+
+	show_counts(h, ui, HIDDEN_SPLIT, HIDDEN_NO_SPARE, cells);
+	ARRAY_EACH(kind, named, COUNT_OF(named))
+		show_names(h, ui, *kind, cells);
+	show_counts(h, ui, HIDDEN_NO_SPARE, HIDDEN_KINDS, cells);
+}
+
+static void write_hidden_groups(struct lines *ls, const struct ui *ui, const struct hidden_row *h)
+{
+	const char *comma = "";
+
+	for (enum hidden_kind kind = 0; kind < HIDDEN_KINDS; kind++) {
+		const enum text_style style = hidden_kinds[kind].style;
+		CLEANUP(sb_release) struct strbuf text = {0};
+
+		if (!h->of[kind].is_shown)
+			continue;
+		add_hidden_group(&text, ui, h, kind);
+		lines_add(ls, STYLE_FAINT, comma);
+		lines_add(ls, h->is_forecast && style == STYLE_STOPS ? STYLE_AT_RISK : style,
+		          sb_text(&text));
+		comma = ", ";
+	}
+}
+
+/* Returns "↓ 5 more: ", or before the counts of a forecast, "↓ 5 more → ". */
+static const char *name_hidden_rows(struct arena *arena, const struct ui *ui, bool is_forecast)
+{
+	const struct list *l = &MAP(ui)->service_list;
+	const char *arrow = glyph(ui->ascii, GLYPH_FORECAST);
+
+	if (is_forecast && table_has_forecast_beside(ui))
+		return arena_printf(arena, "%s ", arrow);
+	return arena_printf(arena, "%s %zu more%s%s ", TEXT(arena, sb_add_scroll_arrows, l, ui->ascii),
+	                    l->n - l->rows, is_forecast ? " " : ":", is_forecast ? arrow : "");
+}
+
+void write_hidden_services(struct lines *ls, const struct ui *ui, const struct cached_forecast *f,
+                           int cells, struct told_of_service *told)
+{
+	const struct list *l = &MAP(ui)->service_list;
+	CLEANUP(hidden_row_release) struct hidden_row h = {.is_forecast = f != NULL};
+	CLEANUP(arena_release) struct arena arena = {0};
+
+	if (l->n <= l->rows)
+		return;
+	const char *start = name_hidden_rows(&arena, ui, f != NULL);
+
+	for (size_t i = 0; i < l->n; i++)
+		if (i < l->top || i >= list_end(l))
+			count_hidden(&h, ui, &MAP(ui)->services.at[i], f);
+	fit_hidden_row(&h, ui, cells - text_cells(start));
+	for (enum hidden_kind kind = HIDDEN_CUT_OFF; kind < HIDDEN_KINDS; kind++)
+		h.of[kind].is_shown &= ui->report.is_complete; /* or else they may yet be in doubt */
+	lines_start(ls, STYLE_FAINT, start);
+	write_hidden_groups(ls, ui, &h);
+	for (enum hidden_kind kind = HIDDEN_SPLIT; told && kind <= HIDDEN_STOPPED; kind++)
+		ARRAY_EACH(service, h.of[kind].services.at, h.of[kind].nnamed)
+			told[*service].state = true;
+}
