@@ -447,6 +447,21 @@
     wsrep_on: {"off": assumed, "on": {if: writes need a majority, min_standbys: 1, fix: "write 'system: galera'"}}
 
 # ---- Redis ----
+- systems: [redis-sentinel]
+  source: "redis/redis src/sentinel.c (sentinelFailoverReconfNextSlave): a dead replica takes a place until failover-timeout, 3 min; seen in the lab"
+  with: {min-replicas-to-write: "[1-9]*", servers: "[4-9] [1-9][0-9]*", parallel-syncs: absent 1}
+  doubts: &one-at-a-time
+    parallel-syncs: {says: lets a dead replica hold up the others, if: a replica fails together with the primary,
+      promote: 3m, fix: "on each sentinel, raise it above the number of replicas in the primary's domain, and write it here"}
+- systems: [redis-sentinel]
+  source: "as above"
+  with: {min-replicas-to-write: "[1-9]*", servers: "[7-9] [1-9][0-9]*", parallel-syncs: "2"}
+  doubts: *one-at-a-time
+- systems: [redis-sentinel]
+  source: "as above"
+  with: {min-replicas-to-write: "[1-9]*", servers: "[4-9] [1-9][0-9]*"}
+  effects:
+    parallel-syncs: {"[1-9]*": assumed}
 - systems: [redis-sentinel, redis-sentinels]
   source: "redis/redis sentinel.conf; read 2026-12"
   sections: [sentinel]

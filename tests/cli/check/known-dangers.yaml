@@ -398,3 +398,15 @@
   run: check FILE
   exit: 0
   text: ["1 suppressed", "there is no FL429"]
+
+- name: a-dead-redis-replica-holds-up-the-others
+  why: In the lab, Sentinel waited for a replica that had failed with the primary, and the new primary had no replicas to write with.
+  shell: |
+    redis() {
+      design 's: {system: redis-sentinels, replicas: [a1, b1, c1]}' \
+        "r: {system: redis-sentinel, replicas: [$1], needs: [s], appendonly: yes, survive: [az], rpo: 5s, rto: 2m, $2}" >f.yaml
+    }
+    redis 'a1, a2, b1, b2, c1' ''; run 1 check f.yaml; says "set 'min-replicas-to-write: 2' and 'parallel-syncs: 2'"
+    redis 'a1, a2, b1, b2, c1' 'min-replicas-to-write: 2'; run 1 check f.yaml; says 'can pause 3 min 30 s'
+    redis 'a1, a2, b1, b2, c1' 'min-replicas-to-write: 2, parallel-syncs: 2'; run 0 check f.yaml; lacks 'parallel-syncs'
+    redis 'a1, b1, c1' 'min-replicas-to-write: 1'; run 0 check f.yaml
