@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/table.h"
+#include "model/level_names.h"
 #include "model/service.h"
 #include "model/shard.h"
 #include "model/topology.h"
