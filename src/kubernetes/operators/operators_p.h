@@ -4,7 +4,8 @@
 
 #include <stdbool.h>
 
-struct manifests;
+#include "kubernetes/manifests.h"
+
 struct resource;
 
 /* ---- operators/operators.c ---- */
