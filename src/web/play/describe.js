@@ -35,6 +35,19 @@ function describePlacement(zones, machines, system, copies) {
   ].join('\n');
 }
 
+/* The export shows which setup of these products runs, but the form has to name the one that it writes. */
+const SETUPS = {
+  'postgres-streaming': 'PostgreSQL, manual failover',
+  'rabbitmq-quorum': 'RabbitMQ quorum queues',
+  'redis-cluster': 'Redis Cluster',
+};
+
+/* Kubernetes could be its control plane or any workload, so no single system stands for it. */
+function offerDescriptions(kinds) {
+  element('system').append(...kinds.filter(({ name, system }) => system && name !== 'kubernetes')
+    .map(({ title, system }) => new Option(SETUPS[system] ?? title, system)));
+}
+
 const NUMBERS = ['zones', 'machines', 'copies'];
 
 /* Returns the field whose number can't be used, and why. */

@@ -53,8 +53,7 @@ function offerSystems() {
   more.setAttribute('aria-label', 'Other systems');
   more.onchange = () => more.value && chooseSystem(more.value);
   element('kinds').append(more);
-  const described = systems.filter(({ system }) => system);
-  element('system').append(...described.map(({ title, system }) => new Option(title, system)));
+  offerDescriptions(systems);
 }
 
 /* Shows a result on a button for a while. */
