@@ -26,10 +26,11 @@ function askToTap() {
     reason: 'See what stops, before it happens for real.' };
 }
 
-/* The table is below the map, so its first row also stands below the sentence. */
+/* The table is below the map, so its first row also stands below the sentence. A group's begins with "4 services:". */
 function answerOfEffects(effects, isFixable) {
   const [name, quorum, now] = (effects.rows?.[1]?.cells ?? []).map(({ text }) => text);
-  return { sentence: effects.sentence, reason: now ? `${name}: ${now} (${quorum})` : '', effects, isFixable };
+  const reason = now ? `${name.replace(/:$/, '')}: ${now}${quorum ? ` (${quorum})` : ''}` : '';
+  return { sentence: effects.sentence, reason, effects, isFixable };
 }
 
 /* Returns what fails `check`: first the missed requirements, and of these, those with moves. */
