@@ -53,7 +53,7 @@ $(B)/page.o: $(B)/PAGE $(B)/COMPILE
 # distribution, and is compiled for WebAssembly, too.
 YAML_SOURCES := $(addprefix build/libyaml/src/,api.c reader.c scanner.c parser.c)
 PLAY_SOURCES := $(PAGE_SOURCES) $(call browser_sources,$(PLAY_DIRS)) \
-	$(addprefix src/output/,json.c suggest/reassignment.c check/diagnostics.c) \
+	$(addprefix src/output/,json.c suggest/marked_edits.c suggest/reassignment.c check/diagnostics.c) \
 	$(filter-out %/characters.c,$(wildcard src/web/play/*.c)) $(B)/embedded.c $(YAML_SOURCES)
 PLAY_PARTS := src/web/play/play.html src/web/page/page.css $(wildcard src/web/play/*.css) \
 	src/web/page/notices.txt build/libyaml/notice.txt \

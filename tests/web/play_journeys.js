@@ -260,6 +260,49 @@ const journeys = {
     assert.strictEqual(await copyLink(other), link);
   },
 
+  async 'the text says that a fix is only planned, so the warning outlasts an edit'(open) {
+    const page = await openWith(open, FIXABLE);
+    await click(page, '#fix');
+    await expect(page, `${yaml}.includes("# planned: move db from a2 to c")`, true);
+    await append(page, '# mine');
+    await expect(page, has('notice', 'The fix is only simulated.'), true);
+    await writeText(page, SAFE);
+    await expect(page, textOf('notice'), '');
+  },
+
+  async 'a plan that is tried in All views is marked, too'(open) {
+    const page = await openWith(open, FIXABLE);
+    await openViews(page);
+    await page.evaluate(`${byId('screen')}.focus()`);
+    await page.key('S');
+    await expect(page, has('screen', 'move db'), true);
+    await page.key('Enter');
+    await expect(page, `${yaml}.includes("# planned: move db")`, true);
+    await click(page, '#leave');
+    await expect(page, has('notice', 'The fix is only simulated.'), true);
+  },
+
+  async 'the row of a group isn\'t taken for a service'(open) {
+    const services = Array.from({ length: 19 }, (_, n) => `  db${n}: {system: etcd, replicas: [a1]}\n`).join('');
+    const page = await openWith(open, placement('replicas: [a1]', services));
+    await click(page, '#map button .label', 'A');
+    await expect(page, `/^20 services: DOWN( \\(.+\\))?$/.test(${textOf('reason')})`, true);
+    await writeText(page, FIXABLE);
+    await expect(page, textOf('reason'), 'db: DOWN (1 up, needs 2)');
+  },
+
+  async 'the form names the system that it writes'(open) {
+    const page = await open(LAPTOP);
+    const offered = await page.evaluate(`[...${byId('system')}.options].map(({ text, value }) => text + "=" + value)`);
+    assert(offered.includes('Redis Cluster=redis-cluster') && !offered.some((one) => /Kubernetes|load-balancer/.test(one)), offered);
+  },
+
+  async 'the sample of a valid file can be copied from its finding'(open) {
+    const page = await open(LAPTOP);
+    await writeText(page, 'hello');
+    await expect(page, `/\\n +\\w+: /.test(${byId('findings')}.innerText)`, true);
+  },
+
   async 'a link has the level and the labels'(open) {
     const page = await openWith(open, FIXABLE);
     await click(page, '#levels label', 'nodes');

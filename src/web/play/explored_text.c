@@ -4,6 +4,7 @@
 #include "engine/state.h"
 #include "loader/load_quietly.h"
 #include "loader/rewrite/rewrite.h"
+#include "output/suggest/marked_edits.h"
 #include "ui/ui.h"
 #include "web/page/page_p.h"
 #include "web/play/play_p.h"
@@ -59,14 +60,26 @@ static bool load_edited_text(const struct edit_log *edits, struct explored_text 
 	return ret->model != NULL;
 }
 
+/* Sets `edited` to the text as the terminal saves it: with the steps of its fixes as comments. */
+static bool save_text(const struct edit_log *edits, struct strbuf *why)
+{
+	CLEANUP(rewritten_release) struct rewritten r = {0};
+	CLEANUP(source_release) struct source saved = {0};
+
+	if (!marked_edits_write(&unedited.source, unedited.model, edits, &r, why))
+		return false;
+	rewritten_source(&r, &unedited.source, name, &saved);
+	sb_clear(&edited);
+	sb_addn(&edited, saved.text, saved.len);
+	return true;
+}
+
 static bool write_edits(const struct edit_log *edits, struct strbuf *ret_packed, struct strbuf *why)
 {
 	CLEANUP(explored_text_release) struct explored_text t = {.model = NULL};
 
-	if (!load_edited_text(edits, &t, why))
+	if (!load_edited_text(edits, &t, why) || !save_text(edits, why))
 		return false;
-	sb_clear(&edited);
-	sb_addn(&edited, t.source.text, t.source.len);
 	pack_text_model(&t, &(step_list){0}, false, ret_packed);
 	const struct explored_text older = latest;
 	latest = t;

@@ -16,7 +16,7 @@ function describeMoves({ moves, shards, count }) {
 /* Only the check of the new text shows what is fixed. */
 function describeFix() {
   if (!state.fix)
-    return '';
+    return known.placement?.isPlanned ? 'The fix is only simulated. Your system needs the “planned” steps in the text.' : '';
   const moved = describeMoves(state.fix.plan);
   if (!known.checked || known.checked.hasFailed)
     return moved;
@@ -29,7 +29,7 @@ element('fix').onclick = () => {
   const { plan, checked } = known, flights = rememberPlaces(plan.moves), { text, isWork, isPasted } = state;
   const missed = missedIn(checked).map(({ missed: key, message }) => ({ missed: key, message }));
   keepWork();
-  change({ text: getText(explorer, explorer.play_move()), isWork: false, isPasted: false,
+  change({ text: getText(explorer, explorer.play_move(state.isOwn)), isWork: false, isPasted: false,
     fix: { plan, missed, before: { text, isWork, isPasted, fix: state.fix } } });
   element('map').querySelector('button')?.focus({ preventScroll: true });
   flyCopies(flights);

@@ -7,6 +7,7 @@
 #include "analysis/suggest/suggest.h"
 #include "loader/rewrite/rewrite.h"
 #include "output/suggest/edit_plan_words.h"
+#include "output/suggest/marked_edits.h"
 #include "output/suggest/reassignment.h"
 #include "output/suggest/suggest_text.h"
 #include "output/suggest/suggest_words.h"
@@ -210,8 +211,33 @@ const char *EXPORT(play_plan)(void)
 	return end_answer();
 }
 
-/* Returns the text after the moves of play_plan, which must be writable. */
-const char *EXPORT(play_move)(void)
+/* Writes the moves with their steps as comments. Returns false if the text can't have these. */
+static bool write_marked_moves(struct strbuf *ret)
 {
-	return moved.text.text;
+	CLEANUP(vec_release) edit_list edits = {0};
+	CLEANUP(edit_log_release) struct edit_log log = {0};
+	CLEANUP(rewritten_release) struct rewritten r = {0};
+	CLEANUP(sb_release) struct strbuf why = {0};
+
+	VEC_EACH(move, &moves)
+		vec_push(&edits,
+		         (struct replica_edit){move->shard, move->replica, move->from, move->to, ROLES});
+	edit_log_add(&log, edits.at, edits.len, 0);
+	log.groups.at->is_fix = true;
+	if (!marked_edits_write(&shown.text, shown.model, &log, &r, &why) || r.files.len != 1)
+		return false;
+	sb_add(ret, sb_text(&r.files.at[0].text));
+	return true;
+}
+
+/*
+ * Returns the text after the moves of play_plan, which must be writable. If it describes a real
+ * system, it also says that they are only planned.
+ */
+const char *EXPORT(play_move)(bool is_real)
+{
+	static struct strbuf marked;
+
+	sb_clear(&marked);
+	return is_real && write_marked_moves(&marked) ? sb_text(&marked) : moved.text.text;
 }

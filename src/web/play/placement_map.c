@@ -1,5 +1,6 @@
 /* placement_map - the domains and copies that the map draws */
 #include "model/names.h"
+#include "model/unknowns.h"
 #include "output/words/name_words.h"
 #include "output/words/plain_words.h"
 #include "output/words/unit_words.h"
@@ -157,6 +158,7 @@ static void add_map(struct json *j, const struct model *m)
 
 	sb_add_introduction(&introduction, m);
 	json_add(j, "title: %s, introduction: %s", m->title, sb_text(&introduction));
+	json_bool(j, "isPlanned", model_find_saved_plan(m) != NULL);
 	add_levels(j, m);
 	add_service_names(j, m);
 	add_domains(j, m);
