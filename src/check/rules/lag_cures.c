@@ -4,6 +4,7 @@
  * A cure is tried on all services at once, so that the work doesn't grow with their square. Only
  * those that may have caused another service's new miss are tried again alone.
  */
+#include "analysis/survive/manual_recovery.h"
 #include "analysis/survive/needs.h"
 #include "check/check_p.h"
 #include "model/members.h"
@@ -102,10 +103,19 @@ static bool has_miss(const struct variant_results *r)
 	return false;
 }
 
-/* Marks the services that miss a requirement only with the cures. */
+/* Returns whether a service takes at least as long to recover by hand in other results. */
+static bool has_recovery(const struct variant_results *r, const struct manual_recovery *recovery)
+{
+	VEC_EACH(own, &r->results.by_hand)
+		if (own->service == recovery->service)
+			return own->outcome.rto >= recovery->outcome.rto;
+	return false;
+}
+
+/* Marks the services that miss a requirement, or need a person to meet it, only with the cures. */
 static void mark_new_misses(struct cure_search *s, const struct variant_results *cured, bool *ret)
 {
-	if (!has_miss(cured))
+	if (!has_miss(cured) && !cured->results.by_hand.len)
 		return;
 	if (!s->has_stated)
 		check_variant(s->c, model_before_steps(s->c), WHEN_HEALTHY, NULL, &s->stated);
@@ -114,6 +124,8 @@ static void mark_new_misses(struct cure_search *s, const struct variant_results 
 		if (cured->results.all.at[i].status == REQUIREMENT_MISSED &&
 		    s->stated.results.all.at[i].status != REQUIREMENT_MISSED)
 			ret[cured->results.all.at[i].service] = true;
+	VEC_EACH(recovery, &cured->results.by_hand)
+		ret[recovery->service] |= !has_recovery(&s->stated, recovery);
 }
 
 static uint64_t key_of_risk(const struct lag_risk *risk)
@@ -124,6 +136,14 @@ static uint64_t key_of_risk(const struct lag_risk *risk)
 static uint64_t key_of_stop(const char *service, const char *failure)
 {
 	return hash_text(hash_text(0, service), failure);
+}
+
+static bool waits_for_person(const struct check *c, const struct lag_risk *risk)
+{
+	struct manual_recovery recovery = {.is_needed = false};
+
+	analysis_find_manual_recovery(c->a, risk->service, failure_of_risk(c, risk), &recovery, NULL);
+	return recovery.is_needed;
 }
 
 /*
@@ -148,7 +168,7 @@ static void keep_cures(const struct cure_search *s, const struct variant_results
 
 		if (change && !suspect[risk->source] && calls_for(s->c, risk, change) &&
 		    table_first(&left, key_of_risk(risk)) == TABLE_END &&
-		    table_first(&left, stop) == TABLE_END)
+		    table_first(&left, stop) == TABLE_END && !waits_for_person(s->c, risk))
 			risk->cure = change;
 	}
 }
