@@ -140,6 +140,7 @@
                 image: apache/kafka:4.0.0
                 env:
                 - {name: KAFKA_BROKER_RACK, value: "name-ZONE"}
+                - {name: KAFKA_DEFAULT_REPLICATION_FACTOR, value: "3"}
       ---
   steps:
     - shell: for z in a b c; do sed "s/ZONE/$z/" set.txt; done > db.yaml
