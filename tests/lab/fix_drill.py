@@ -50,7 +50,7 @@ class FixDrill:
     name: str
     sites: str          # the hosts of the sites a, b and so on: 'n1 n2 | n3'
     service: Json       # as in a placement file; clients write to it
-    then: str           # the steps after the fix, with commas between them: handover, or restart, crash, kill or boot with places or `leader`
+    then: str           # the steps after the fix, with commas between them: handover, or restart, crash, kill, strand or boot with places or `leader`
     before: str = ''    # the steps before it
     code: str = ''      # the finding whose advice is followed (default: the first that has a `how`)
     asks: str = ''      # a step that `can` refuses, to follow that advice instead

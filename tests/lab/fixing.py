@@ -61,6 +61,7 @@ class Run:
         self.writers: list[Writer] = []
         self.failures: list[float] = []
         self.failed: list[str] = []     # the hosts of the last one
+        self.last_leader: str | None = None     # before it
         self.start_writers(fixer.workloads())
 
     def start_writers(self, shards: list[str]) -> None:
@@ -95,10 +96,25 @@ class Run:
             self.cluster.start(host)
         time.sleep(30)
 
+    def strand_writes(self, host: str) -> None:
+        """Turns a machine off after it has logged writes that reach no other one."""
+        machine = self.cluster.machines[host]
+        others = [self.cluster.machines[member] for member in self.fixer.members if member != host]
+        machine.forget_unsent_data()
+        for other in others:
+            other.hold_back([machine])
+        time.sleep(1)
+        self.take_step('kill', host)
+        for other in others:
+            other.hold_back([machine], False)
+
     def take_step(self, verb: str, *places: str) -> None:
         print(f'# {verb} {" ".join(places)}', file=sys.stderr, flush=True)
         if verb == 'handover':
             self.hand_over()
+            return
+        if verb == 'strand':
+            self.strand_writes(*places)
             return
         if verb in ('promote', 'failover'):
             if verb == 'promote':
@@ -110,6 +126,7 @@ class Run:
             self.boot(hosts)
             return
         self.failed = hosts
+        self.last_leader = self.cluster.leader() if isinstance(self.fixer, PlanFixer) else None
         self.failures.append(time.monotonic())
         for host in hosts:
             if verb == 'restart':
@@ -147,9 +164,9 @@ def should_run(program: str, fixer: Fixer) -> bool:
     return all(shard['writes'] == 'yes' for shard in shards if shard['service'] == 'db')
 
 
-def compare_with_forecast(program: str, fixer: PlanFixer, run: Run, leader: str | None) -> Json:
+def compare_with_forecast(program: str, fixer: PlanFixer, run: Run) -> Json:
     """What faultline says of the last failure for the saved file, and how long writes really paused."""
-    shards = [shard for shard in answer_of(program, fixer.fixed_placement(leader), 'whatif', 'kill', *run.failed)['groups']
+    shards = [shard for shard in answer_of(program, fixer.fixed_placement(run.last_leader), 'whatif', 'kill', *run.failed)['groups']
               if shard['service'] == 'db']
     if any(shard['writes'] != 'yes' for shard in shards):
         return {'should_run': False}
@@ -196,7 +213,7 @@ def play(program: str, fixer: Fixer) -> Json:
     if drill.is_control:
         return result
     if isinstance(fixer, PlanFixer):
-        return {**result, 'pause': round(pause, 1), **compare_with_forecast(program, fixer, run, result['leader'])}
+        return {**result, 'pause': round(pause, 1), **compare_with_forecast(program, fixer, run)}
     return {**result, 'pause': round(pause, 1), 'should_run': should_run(program, fixer)}
 
 

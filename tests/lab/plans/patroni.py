@@ -68,6 +68,8 @@ class Servers(DefaultPatroni):
 ASYNCHRONOUS: Json = {'survive': SITE, 'rpo': '1m', 'rto': '2m', 'synchronous_commit': 'off'}
 ADOPT_STRICT = PlanDrill('adopt-strict', 'n1 | n2 | n3', service('postgres-sync', 3, method='any', survive=SITE, rpo=0, rto='2m'), 'kill a')
 ADOPT_SLOTS = PlanDrill('adopt-slots', 'n1 | n2 | n3', service('postgres-streaming', 2, wal_level='logical', survive=SITE, rpo='1m', rto='2m'), 'kill a')
+# The strict primary needs a standby, so the last failure needs the old primary back.
+ADOPT_REWIND = ADOPT_STRICT.but('adopt-rewind', then='strand n1, failover, boot n1, kill leader')
 SLOTS = {'archive': {'type': 'physical'}, 'changes': {'type': 'logical', 'database': 'postgres', 'plugin': 'pgoutput'}}
 
 
@@ -88,7 +90,7 @@ class PatroniPlans(PlanFixer):
               PlanDrill('adopt-asynchronous', 'n1 | n2 | n3', service('postgres-streaming', 2, **ASYNCHRONOUS), 'kill a'),
               PlanDrill('adopt-single-asynchronous', 'n1 | n2 | n3', service('postgres', 1, **ASYNCHRONOUS), 'kill a'),
               PlanDrill('adopt-pair', 'n1 | n2 | n3', service('postgres-sync', 2, survive=SITE, rpo=0, rto='2m'), 'kill a'),
-              ADOPT_STRICT, ADOPT_SLOTS]
+              ADOPT_STRICT, ADOPT_SLOTS, ADOPT_REWIND, ADOPT_REWIND.without('control-rewind', 'set postgresql.use_pg_rewind to true')]
 
     @classmethod
     def placement_of_cluster(cls, drill: FixDrill) -> Json:
@@ -100,6 +102,7 @@ class PatroniPlans(PlanFixer):
         self.stores: dict[str, str] = self.cluster.placement.roles['etcd']
         self.etcd = EtcdOperator(self, self.cluster.etcd, self.stores)
         self.lag = 1.0 if self.drill.service.get('rpo') else 0.0
+        self.cluster.adopted = {'postgresql': {}}
         self.slots = SLOTS if 'wal_level' in self.drill.service else {}
         if self.slots:
             self.cluster.sql('n1', "SELECT pg_create_physical_replication_slot('archive', true)",
@@ -124,7 +127,8 @@ class PatroniPlans(PlanFixer):
                 'run it under Patroni': self.choose_mode, 'first, let all clients find the leader': self.list_all_hosts,
                 "disable PostgreSQL's own service unit": self.adopt_primary, 'do the same on each standby': self.adopt_standbys,
                 'on each server, ': self.reset_names, 'run patronictl restart': self.restart_all,
-                "in Patroni's bootstrap.dcs": self.declare_settings, "wait until the leader's": self.await_standbys}
+                "in Patroni's bootstrap.dcs": self.declare_settings, 'in bootstrap.dcs': self.allow_rewind,
+                "wait until the leader's": self.await_standbys}
 
     def control(self, words: str, *but: str) -> None:
         must('Success' in self.shell(self.running(*but)[0], f'patronictl -c patroni.yaml {words}'))
@@ -188,9 +192,13 @@ class PatroniPlans(PlanFixer):
         self.members = self.running()
 
     def declare_settings(self, _step: Step, how: str) -> None:
-        self.cluster.adopted = {'postgresql': {'parameters': self.cluster.own_settings()}}
+        self.cluster.adopted['postgresql']['parameters'] = self.cluster.own_settings()
         if 'list each replication slot' in how:
             self.cluster.adopted['slots'] = self.slots
+
+    def allow_rewind(self, _step: Step, how: str) -> None:
+        if 'set postgresql.use_pg_rewind to true' in how:
+            self.cluster.adopted['postgresql']['use_pg_rewind'] = True
 
     def adopt_primary(self, _step: Step, _how: str) -> None:
         self.start('n1')

@@ -19,8 +19,9 @@ def sentinels_on(hosts: str) -> Json:
 
 
 def servers_on(hosts: str, **settings: object) -> Json:
+    """They accept a split brain, so that a plan only has the steps that its drill is about."""
     return {'system': 'redis-sentinel', 'replicas': hosts.split(), 'needs': ['sentinels'], 'appendonly': 'yes', 'detect': '10s',
-            **OBJECTIVES, **settings}
+            'may_lose': 'all', **OBJECTIVES, **settings}
 
 
 class Servers(DefaultServers):
@@ -81,6 +82,8 @@ class SentinelPlans(PlanFixer):
               MOVE_REPLICA, MOVE_REPLICA.without('control-no-wait', ', and wait 30 s'),
               RETURNS, RETURNS.without('control-returns', 'keep the failed sentinel from starting again'),
               PASSWORD, PASSWORD.without('control-password', 'SENTINEL SET NAME auth-pass PASSWORD'),
+              PlanDrill('require-two-replicas', 'n1 n2 | n3 n4 | n5', servers_on('n1 n2 n3 n4 n5', may_lose='1m'), 'kill a',
+                        others=sentinels_on('n1 n3 n5')),
               PlanDrill('adopt-single', 'n1 | n2 | n3', service('redis', 1, **OBJECTIVES), 'kill a'),
               PlanDrill('adopt-and-move', 'n1 n2 | n3 | n4', service('redis-replication', 2, **OBJECTIVES), 'kill a')]
 
@@ -206,7 +209,10 @@ class SentinelPlans(PlanFixer):
     def redirect_clients(self, _step: Step, _how: str) -> None:
         self.cluster.asks_sentinels = True
 
-    def tell_servers(self, _step: Step, how: str) -> None:
+    def tell_servers(self, step: Step, how: str) -> None:
+        for_servers, _, for_sentinels = how.partition('; then ')
         for member in self.running():
-            for command in how.partition(': ')[2].split('; '):
+            for command in for_servers.partition(': ')[2].split('; '):
                 self.on_server(member, command)
+        if for_sentinels:
+            self.tell_sentinels(step, for_sentinels)

@@ -7,8 +7,9 @@ adopt-slots:
     of: db
   forecast: 40
   how:
-  - run PostgreSQL under Patroni, with synchronous_mode, as follows
+  - run PostgreSQL under Patroni, as follows
   - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
+  - in bootstrap.dcs, set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - in Patroni's bootstrap.dcs, repeat the servers' settings such as wal_level, and list each replication slot under slots, or Patroni drops it
   - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
   - do the same on each standby; for a synchronous one, that can pause writes
@@ -17,12 +18,12 @@ adopt-slots:
   - wait until the leader's pg_stat_replication shows every standby streaming, and with synchronous_mode, patronictl list a synchronous one
   leader: n1
   missing: 0
-  outage: 28.0
-  pause: 5.9
+  outage: 29.8
+  pause: 2.2
   runs: true
   should_run: true
   version: Patroni 4.1.5
-  writes: 182
+  writes: 116
 adopt-strict:
   edits:
   - do: create
@@ -33,6 +34,7 @@ adopt-strict:
   how:
   - run it under Patroni, with synchronous_mode and its strict option, as follows
   - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
+  - in bootstrap.dcs, set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - in Patroni's bootstrap.dcs, repeat the servers' settings such as wal_level, and list each replication slot under slots, or Patroni drops it
   - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
   - do the same on each standby; for a synchronous one, that can pause writes
@@ -41,12 +43,12 @@ adopt-strict:
   - wait until the leader's pg_stat_replication shows every standby streaming, and with synchronous_mode, patronictl list a synchronous one
   leader: n1
   missing: 0
-  outage: 36.1
-  pause: 5.8
+  outage: 34.6
+  pause: 11.2
   runs: true
   should_run: true
   version: Patroni 4.1.5
-  writes: 324
+  writes: 132
 control-override:
   edits:
   - do: create
@@ -56,6 +58,7 @@ control-override:
   how:
   - run it under Patroni, with synchronous_mode and its strict option, as follows
   - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
+  - in bootstrap.dcs, set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - in Patroni's bootstrap.dcs, repeat the servers' settings such as wal_level, and list each replication slot under slots, or Patroni drops it
   - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
   - do the same on each standby; for a synchronous one, that can pause writes
@@ -65,7 +68,7 @@ control-override:
   missing: null
   runs: false
   version: Patroni 4.1.5
-  writes: 1955
+  writes: 2356
 control-slots:
   damage:
   - the slot archive
@@ -76,8 +79,9 @@ control-slots:
   - do: set
     of: db
   how:
-  - run PostgreSQL under Patroni, with synchronous_mode, as follows
+  - run PostgreSQL under Patroni, as follows
   - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
+  - in bootstrap.dcs, set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - in Patroni's bootstrap.dcs, repeat the servers' settings such as wal_level, and list each replication slot under slots, or Patroni drops it
   - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
   - do the same on each standby; for a synchronous one, that can pause writes
@@ -88,4 +92,4 @@ control-slots:
   missing: 0
   runs: true
   version: Patroni 4.1.5
-  writes: 204
+  writes: 133

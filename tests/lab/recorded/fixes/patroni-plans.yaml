@@ -1,38 +1,7 @@
 # Written by `lab.py --save fix`. `pause` is the longest during the fix, and `runs` is about the failure after it.
 adopt-and-move:
-  edits:
-  - do: create
-    of: etcd
-  - do: set
-    of: db
-  - do: move
-    new: n3
-    of: db
-    old: n2
-  forecast: 40
-  how:
-  - run PostgreSQL under Patroni, with synchronous_mode, as follows
-  - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
-  - in Patroni's bootstrap.dcs, repeat the servers' settings such as wal_level, and list each replication slot under slots, or Patroni drops it
-  - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
-  - do the same on each standby; for a synchronous one, that can pause writes
-  - on each server, ALTER SYSTEM RESET synchronous_standby_names, and reload; otherwise it overrides Patroni
-  - run patronictl restart for each standby, and last for the primary, which pauses writes
-  - wait until the leader's pg_stat_replication shows every standby streaming, and with synchronous_mode, patronictl list a synchronous one
-  - start Patroni there, and wait until the leader's pg_stat_replication shows every standby streaming
-  - give clients the new address, with a rolling restart if they need one
-  - 'if the old one leads, hand over: patronictl switchover'
-  - then stop the old member, and wait until the leader's pg_stat_replication shows every standby streaming, and patronictl list a synchronous one
-  leader: n1
-  missing: 0
-  outage: 34.4
-  pause: 1.2
-  runs: true
-  should_run: true
-  skipped:
-  - 'if the old one leads, hand over: patronictl switchover'
+  failed: ValueError('not enough values to unpack (expected 1, got 0)')
   version: Patroni 3.0.2
-  writes: 237
 adopt-asynchronous:
   edits:
   - do: create
@@ -43,6 +12,7 @@ adopt-asynchronous:
   how:
   - run PostgreSQL under Patroni, as follows
   - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
+  - in bootstrap.dcs, set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - in Patroni's bootstrap.dcs, repeat the servers' settings such as wal_level, and list each replication slot under slots, or Patroni drops it
   - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
   - do the same on each standby; for a synchronous one, that can pause writes
@@ -51,12 +21,12 @@ adopt-asynchronous:
   - wait until the leader's pg_stat_replication shows every standby streaming, and with synchronous_mode, patronictl list a synchronous one
   leader: n1
   missing: 0
-  outage: 28.5
-  pause: 1.1
+  outage: 34.7
+  pause: 1.3
   runs: true
   should_run: true
   version: Patroni 3.0.2
-  writes: 89
+  writes: 105
 adopt-pair:
   edits:
   - do: create
@@ -70,6 +40,7 @@ adopt-pair:
   how:
   - run it under Patroni, with synchronous_mode and its strict option, as follows
   - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
+  - in bootstrap.dcs, set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - in Patroni's bootstrap.dcs, repeat the servers' settings such as wal_level, and list each replication slot under slots, or Patroni drops it
   - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
   - do the same on each standby; for a synchronous one, that can pause writes
@@ -80,12 +51,37 @@ adopt-pair:
   - give clients the new address, with a rolling restart if they need one
   leader: n1
   missing: 0
-  outage: 34.8
-  pause: 3.6
+  outage: 31.0
+  pause: 3.7
   runs: true
   should_run: true
   version: Patroni 3.0.2
-  writes: 136
+  writes: 169
+adopt-rewind:
+  edits:
+  - do: create
+    of: etcd
+  - do: set
+    of: db
+  forecast: 40
+  how:
+  - run it under Patroni, with synchronous_mode and its strict option, as follows
+  - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
+  - in bootstrap.dcs, set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
+  - in Patroni's bootstrap.dcs, repeat the servers' settings such as wal_level, and list each replication slot under slots, or Patroni drops it
+  - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
+  - do the same on each standby; for a synchronous one, that can pause writes
+  - on each server, ALTER SYSTEM RESET synchronous_standby_names, and reload; otherwise it overrides Patroni
+  - run patronictl restart for each standby, and last for the primary, which pauses writes
+  - wait until the leader's pg_stat_replication shows every standby streaming, and with synchronous_mode, patronictl list a synchronous one
+  leader: n1
+  missing: 0
+  outage: 23.9
+  pause: 9.8
+  runs: true
+  should_run: true
+  version: Patroni 3.0.2
+  writes: 139
 adopt-single:
   edits:
   - do: create
@@ -97,24 +93,25 @@ adopt-single:
     of: db
   forecast: 40
   how:
-  - run PostgreSQL under Patroni, with synchronous_mode, as follows
+  - run PostgreSQL under Patroni, with a standby, as follows
   - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
+  - in bootstrap.dcs, set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - in Patroni's bootstrap.dcs, repeat the servers' settings such as wal_level, and list each replication slot under slots, or Patroni drops it
   - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
   - do the same on each standby; for a synchronous one, that can pause writes
   - on each server, ALTER SYSTEM RESET synchronous_standby_names, and reload; otherwise it overrides Patroni
   - run patronictl restart for each standby, and last for the primary, which pauses writes
   - wait until the leader's pg_stat_replication shows every standby streaming, and with synchronous_mode, patronictl list a synchronous one
-  - start Patroni there with the same scope, and wait until the leader's pg_stat_replication shows every standby streaming, and patronictl list a synchronous one
+  - start Patroni there with the same scope, and wait until the leader's pg_stat_replication shows every standby streaming
   - give clients the new address, with a rolling restart if they need one
   leader: n1
   missing: 0
-  outage: 34.6
-  pause: 1.0
+  outage: 29.3
+  pause: 2.0
   runs: true
   should_run: true
   version: Patroni 3.0.2
-  writes: 215
+  writes: 117
 adopt-single-asynchronous:
   edits:
   - do: create
@@ -128,6 +125,7 @@ adopt-single-asynchronous:
   how:
   - run PostgreSQL under Patroni, with a standby, as follows
   - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
+  - in bootstrap.dcs, set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - in Patroni's bootstrap.dcs, repeat the servers' settings such as wal_level, and list each replication slot under slots, or Patroni drops it
   - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
   - do the same on each standby; for a synchronous one, that can pause writes
@@ -138,12 +136,12 @@ adopt-single-asynchronous:
   - give clients the new address, with a rolling restart if they need one
   leader: n1
   missing: 0
-  outage: 29.2
-  pause: 3.8
+  outage: 34.6
+  pause: 1.1
   runs: true
   should_run: true
   version: Patroni 3.0.2
-  writes: 119
+  writes: 147
 adopt-slots:
   edits:
   - do: create
@@ -152,8 +150,9 @@ adopt-slots:
     of: db
   forecast: 40
   how:
-  - run PostgreSQL under Patroni, with synchronous_mode, as follows
+  - run PostgreSQL under Patroni, as follows
   - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
+  - in bootstrap.dcs, set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - in Patroni's bootstrap.dcs, repeat the servers' settings such as wal_level, and list each replication slot under slots, or Patroni drops it
   - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
   - do the same on each standby; for a synchronous one, that can pause writes
@@ -162,12 +161,12 @@ adopt-slots:
   - wait until the leader's pg_stat_replication shows every standby streaming, and with synchronous_mode, patronictl list a synchronous one
   leader: n1
   missing: 0
-  outage: 29.2
-  pause: 0.9
+  outage: 31.4
+  pause: 1.1
   runs: true
   should_run: true
   version: Patroni 3.0.2
-  writes: 156
+  writes: 80
 adopt-strict:
   edits:
   - do: create
@@ -178,6 +177,7 @@ adopt-strict:
   how:
   - run it under Patroni, with synchronous_mode and its strict option, as follows
   - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
+  - in bootstrap.dcs, set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - in Patroni's bootstrap.dcs, repeat the servers' settings such as wal_level, and list each replication slot under slots, or Patroni drops it
   - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
   - do the same on each standby; for a synchronous one, that can pause writes
@@ -186,12 +186,33 @@ adopt-strict:
   - wait until the leader's pg_stat_replication shows every standby streaming, and with synchronous_mode, patronictl list a synchronous one
   leader: n1
   missing: 0
-  outage: 34.9
-  pause: 3.8
+  outage: 29.7
+  pause: 6.3
   runs: true
   should_run: true
   version: Patroni 3.0.2
-  writes: 125
+  writes: 140
+control-rewind:
+  edits:
+  - do: create
+    of: etcd
+  - do: set
+    of: db
+  how:
+  - run it under Patroni, with synchronous_mode and its strict option, as follows
+  - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
+  - in bootstrap.dcs, set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
+  - in Patroni's bootstrap.dcs, repeat the servers' settings such as wal_level, and list each replication slot under slots, or Patroni drops it
+  - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
+  - do the same on each standby; for a synchronous one, that can pause writes
+  - on each server, ALTER SYSTEM RESET synchronous_standby_names, and reload; otherwise it overrides Patroni
+  - run patronictl restart for each standby, and last for the primary, which pauses writes
+  - wait until the leader's pg_stat_replication shows every standby streaming, and with synchronous_mode, patronictl list a synchronous one
+  leader: n1
+  missing: null
+  runs: false
+  version: Patroni 3.0.2
+  writes: 159
 dead:
   edits:
   - do: move

@@ -27,6 +27,9 @@ adopt-and-move:
     of: sentinels
   - do: set
     of: db
+  - do: add
+    new: n4
+    of: db
   - do: move
     new: n3
     of: db
@@ -41,25 +44,30 @@ adopt-and-move:
   - wait until each sentinel lists the others and every replica
   - let all clients ask the sentinels for the primary
   - 'on each sentinel: SENTINEL SET NAME quorum N, where N is a majority of them'
+  - start a server there with replicaof and otherwise the same settings, and wait until it has caught up and the sentinels list it
   - start a replica there with the same settings, wait until it has caught up and the sentinels list it
   - 'if the old one leads, hand over: stop writes, run SENTINEL FAILOVER NAME, and let the old primary follow'
   - then stop and disable the old one; on each sentinel in turn, run SENTINEL RESET NAME, and wait 30 s
+  - 'on each server: CONFIG SET min-replicas-to-write 1; CONFIG REWRITE'
   - 'on each server: CONFIG SET appendonly yes; CONFIG SET appendfsync everysec; CONFIG REWRITE'
   leader: n1
   missing: 0
-  outage: 35.9
-  pause: 0.2
+  outage: 35.8
+  pause: 0.1
   runs: true
   should_run: true
   skipped:
   - 'if the old one leads, hand over: stop writes, run SENTINEL FAILOVER NAME, and let the old primary follow'
   version: Redis 7.0.15
-  writes: 1025
+  writes: 1121
 adopt-password:
   edits:
   - do: create
     of: sentinels
   - do: set
+    of: db
+  - do: add
+    new: n3
     of: db
   - do: set
     of: db
@@ -71,15 +79,17 @@ adopt-password:
   - wait until each sentinel lists the others and every replica
   - let all clients ask the sentinels for the primary
   - 'on each sentinel: SENTINEL SET NAME quorum N, where N is a majority of them'
+  - start a server there with replicaof and otherwise the same settings, and wait until it has caught up and the sentinels list it
+  - 'on each server: CONFIG SET min-replicas-to-write 1; CONFIG REWRITE'
   - 'on each server: CONFIG SET appendonly yes; CONFIG SET appendfsync everysec; CONFIG REWRITE'
   leader: n1
   missing: 0
-  outage: 35.8
+  outage: 35.7
   pause: 0.1
   runs: true
   should_run: true
   version: Redis 7.0.15
-  writes: 65
+  writes: 155
 adopt-single:
   edits:
   - do: create
@@ -88,6 +98,9 @@ adopt-single:
     of: db
   - do: add
     new: n2
+    of: db
+  - do: add
+    new: n3
     of: db
   - do: set
     of: db
@@ -100,6 +113,8 @@ adopt-single:
   - let all clients ask the sentinels for the primary
   - 'on each sentinel: SENTINEL SET NAME quorum N, where N is a majority of them'
   - start a server there with replicaof and otherwise the same settings, and wait until it has caught up and the sentinels list it
+  - start a server there with replicaof and otherwise the same settings, and wait until it has caught up and the sentinels list it
+  - 'on each server: CONFIG SET min-replicas-to-write 1; CONFIG REWRITE'
   - 'on each server: CONFIG SET appendonly yes; CONFIG SET appendfsync everysec; CONFIG REWRITE'
   leader: n1
   missing: 0
@@ -108,7 +123,7 @@ adopt-single:
   runs: true
   should_run: true
   version: Redis 7.0.15
-  writes: 143
+  writes: 243
 control-no-wait:
   edits:
   - do: move
@@ -132,6 +147,9 @@ control-password:
     of: sentinels
   - do: set
     of: db
+  - do: add
+    new: n3
+    of: db
   - do: set
     of: db
   how:
@@ -141,11 +159,13 @@ control-password:
   - wait until each sentinel lists the others and every replica
   - let all clients ask the sentinels for the primary
   - 'on each sentinel: SENTINEL SET NAME quorum N, where N is a majority of them'
+  - start a server there with replicaof and otherwise the same settings, and wait until it has caught up and the sentinels list it
+  - 'on each server: CONFIG SET min-replicas-to-write 1; CONFIG REWRITE'
   - 'on each server: CONFIG SET appendonly yes; CONFIG SET appendfsync everysec; CONFIG REWRITE'
   missing: null
   runs: false
   version: Redis 7.0.15
-  writes: 2924
+  writes: 2977
 control-quorum:
   edits:
   - do: remove
@@ -288,3 +308,18 @@ remove-sentinel:
   should_run: true
   version: Redis 7.0.15
   writes: 922
+require-two-replicas:
+  edits:
+  - do: set
+    of: db
+  forecast: 12
+  how:
+  - 'on each server: CONFIG SET min-replicas-to-write 2; CONFIG REWRITE; then on each sentinel: SENTINEL SET NAME parallel-syncs 2'
+  leader: n1
+  missing: 0
+  outage: 15.3
+  pause: 0.1
+  runs: true
+  should_run: true
+  version: Redis 7.0.15
+  writes: 40
