@@ -2,7 +2,7 @@
 # list it here. "a.*" has all that is inside of a. "-a.b" leaves out b in a.
 batches:
   advice after_others as_tight at_least batches broken_already cannot command data decides domain domains doubts down
-  first gone_already groups headroom id keep kind left level loss name needed needs_headroom needs_undecided networks
+  first gone_already groups headroom id keep kind left level loss name needed needs_undecided networks
   next now options partial pause_s paused proven reading reads run service then tightest undecided unreadable untried
   writes
 can:

@@ -94,8 +94,8 @@ NAMES = [(r"((?:^|\.)tolerance\.(?:writes|reads|data)\.)[^.]+", r"\1LEVEL"),
 # Words of which each stands for another question. Their members are in one row.
 ALIKE = (("writes", "reads", "data"), ("write", "read"), ("old", "new", "gone"), ("from", "to"), ("median", "worst"),
          ("loosened", "tightened"), ("errors", "warnings", "notes"), ("weaker", "stronger"))
-# Columns of CSV tables, the name of an object, and a deprecated member.
-NOT_MEMBERS = (("batches", "down"), ("batches", "needs_headroom"),
+# Columns of CSV tables, and the name of an object.
+NOT_MEMBERS = (("batches", "down"),
                ("lesson", "problems"), ("trend", "target"), ("trend", "level"), ("now", "now"),
                *(("check", key) for key in ("id", "text", "fix")),
                *(("cuts", key) for key in ("writes", "reads", "data", "domain", "services")))

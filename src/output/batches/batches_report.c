@@ -199,7 +199,7 @@ static void batches_json(FILE *out, const struct batches_report *r)
 	if (b->ntoo_wide)
 		json_places(&j, "too_wide", model_of(r), b->too_wide, b->ntoo_wide);
 	if (b->headroom_undecided)
-		json_add(&j, "needs_undecided: true, needs_headroom: 0");
+		json_bool(&j, "needs_undecided", true);
 	json_open_array(&j, "batches");
 	for (uint32_t i = 0; i < b->nbatches; i++)
 		json_batch(&j, r, &b->batches[i]);
