@@ -327,13 +327,6 @@ const struct rule rules[] = {
      "finding shows. Here, that is a service 'sentinels' with 'system: redis-sentinels', and "
      "'needs: {sentinels: freeze}' in 'cache'. If it runs outside of your topology, add '# "
      "faultline:ignore FL420, FL430 -- REASON'."},
-	{"FL421", SEVERITY_NOTE, "an app that needs no other service",
-     "No longer reported, because a file doesn't show whether an app uses a service that it doesn't "
-     "list. If it does, it stops with that service, although the results show it running.",
-     "services:\n"
-     "  web: {system: load-balancer, replicas: [w1, w2]}         # without 'needs: [db]'\n"
-     "  db: {system: primary-standby, replicas: [pg-1, pg-2]}",
-     "List what each app uses in 'needs'. Ignore comments for this code can be removed."},
 	{"FL422", SEVERITY_WARNING, "a requirement that depends on an unknown location",
      "Some replicas may share a domain, which would break the requirement. They are under "
      "'unknown', their branch skips the level, or they are listed on a wider domain. See "

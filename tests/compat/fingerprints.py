@@ -17,7 +17,6 @@ RECORDS = [json.loads(line) for line in (RELEASED / "findings.jsonl").read_text(
 CORRECTED = set(re.findall(r"^([0-9a-f]{16}) \S", (RELEASED / "corrected").read_text(encoding="utf-8"), re.MULTILINE))
 FILES = re.findall(r"(?m)^([^#\s]+).*\n((?:\t.*\n)*)", (RELEASED / "fingerprints").read_text(encoding="utf-8"))
 RECORDED_IN = "tests/released"  # a fingerprint depends on the path of its file
-WITHOUT_RECORD = {"FL421"}  # it is no longer reported
 FILE_ERROR = r"FL0\d\d +error"  # no baseline can hold one
 AT_WORK_LIMIT = "FL411"
 
@@ -71,7 +70,7 @@ class EveryCodeIsRecorded:
         recorded = {finding.split()[0] for record in RECORDS for finding in record["findings"]}
         if not codes:
             raise Miss("'faultline rules' lists no code")
-        if missing := codes - recorded - WITHOUT_RECORD:
+        if missing := codes - recorded:
             raise Miss(f"findings.jsonl has no case for {', '.join(sorted(missing))}")
 
 

@@ -113,7 +113,7 @@
   run: check FILE -f json
   exit: 0
   json: {summary: {errors: 0}}
-  not_codes: [FL204, FL421]
+  not_codes: [FL204]
 
 - name: needs-modes-are-explained
   why: The error says what each mode means.

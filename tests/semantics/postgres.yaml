@@ -388,7 +388,7 @@
 
 - name: an-app-beside-a-database-needs-nothing
   why: >-
-    Nothing in the file says that the app needs the database, so no note guesses it (FL421 is retired). The database is
+    Nothing in the file says that the app needs the database, so no note guesses it. The database is
     still named as a weak spot.
   yaml: |
     faultline: 1
@@ -400,7 +400,7 @@
   run: check FILE --verbose
   exit: 0
   text: [node pg-1 stops db]
-  not_text: ['(?i)FL421']
+  not_text: ["note.*'web'"]
 
 - name: an-app-that-needs-its-database
   why: 'The neighbor: nothing to say.'

@@ -1621,16 +1621,3 @@
     - ✕ db +zone +down
     - "\npassed anyway: 1 requirement is missed"
 
-- name: retired-code-can-be-selected
-  why: FL421 is no longer raised.
-  yaml: |
-    faultline: 1
-    levels: [zone, node]
-    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
-    services:
-      cache: {system: redis-sentinel, replicas: [a1, b1, c1]}
-      db: {system: etcd, replicas: [a1, a2, b1, c1], survive: [node]}
-  run: check FILE --select FL421 --ignore FL421
-  exit: 0
-  text: ['(?m)^passed:']
-  not_text: [unknown]

@@ -1151,7 +1151,6 @@
   run: connect kubernetes --once
   exit: 1
   text: ['(?m)^failed:']
-  not_text: [FL421]
 
 - name: kubernetes-set-is-complete
   why: three of three

@@ -366,7 +366,6 @@ static const struct row {
      "add them with the system raft, and needs: {masters: read-only}",
      "services: {s: {system: seaweedfs, needs: {masters: read-only}, replicas: [n1]}, "
      "masters: {system: raft, replicas: [n2]}}"},
-	{"FL421", NO_HELP("it is no longer reported")},
 	{"FL430", S("system: redis-sentinel, survive: {writes: [az]}, replicas: [a1, a2, b1]"),
      "add them with the system redis-sentinels, and needs: {sentinels: freeze}",
      S("system: redis-sentinel, survive: {writes: [az]}, needs: {sentinels: freeze}, replicas: [a1, a2, b1]}, "
