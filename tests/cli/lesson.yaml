@@ -248,8 +248,6 @@
                   strict-shop  2 up, needs 3  READ-ONLY  safe
                   quick-shop   2 up, needs 1  degraded   may lose up to 1 s
                   quorum-shop  2 up, needs 2  no spare   safe
-                  why:    quick-shop  may lose acknowledged writes that hadn't reached
-                                      s2 and s3 yet
                   terms:  'may lose' means lost if s1 never returns
               A read finds your sale only if it asks a server that wrote it. With N
               servers, W that write and R that are read, that is certain if R + W > N.
@@ -272,7 +270,6 @@
                   quick-shop   2 sides write: 1 and 2  SPLIT BRAIN  LOST writes
                   strict-shop  2 reachable, needs 3    READ-ONLY    safe
                   quorum-shop  2 on side 1, needs 2    no spare     safe
-                  why:  quick-shop  lost all writes since step 3 on the losing side
               quick-shop needs only 1 server, so both sides keep selling. This is called
               a split brain. quorum-shop needs 2: the left has them, and the right
               stops.
@@ -310,7 +307,6 @@
                   quick-shop   2 sides write: 1 and 2  SPLIT BRAIN  LOST writes
                   quorum-shop  2 reachable, needs 3    DOWN         safe
                   strict-shop  2 reachable, needs 3    READ-ONLY    safe
-                  why:  quick-shop  lost all writes since step 3 on the losing side
               2 of 4 are not more than half, so quorum-shop stops on both sides. Nor
               does a fourth server help against crashes: with 3 or 4, it can lose only
               1. To lose 2, it needs 5.
@@ -355,7 +351,6 @@
                   Service    Quorum         Now       Data
                   packed-db  0 up, needs 2  DOWN      may lose all
                   spread-db  2 up, needs 2  no spare  safe
-                  why:    packed-db  no copy of the data is up, and there is no backup
                   terms:  'may lose' means lost if rack-1 never returns
               Three replicas did not help packed-db, because one fire reached all of
               them. Its data is offline, and survives only if a disk does. spread-db
@@ -409,15 +404,9 @@
                   large-db    2 up, needs 3  DOWN      may lose writes
                   even-db     3 up, needs 4  DOWN      safe
                   witness-db  3 up, needs 3  no spare  safe
-                  why:    small-db and large-db  may lose acknowledged writes that
-                                                 hadn't reached the other replicas,
-                                                 usually few
                   terms:  'may lose' means lost if zone-a never returns
               However you divide the votes between two zones, one zone has at least half
               of them, and that zone must not fail. With an even split, neither may.
-              Keep in mind:
-                  risk:  witness-db can lose data unless each rebuild finishes before
-                         the next step
 
           4   Zone a is back. Has witness-db only moved its weak spot? The small third
               zone fails.
@@ -434,9 +423,6 @@
               With the odd vote in a third place, each zone has less than half of the
               votes. Any one of the three may fail, and the third can be small and
               cheap.
-              Keep in mind:
-                  risk:  witness-db can lose data unless each rebuild finishes before
-                         the next step
     - run: lesson 3-three-regions --notes
       exit: 0
       stdout: |
@@ -458,8 +444,6 @@
                   east-heavy-db  2 up, needs 3  DOWN      may lose writes
                   small-db       2 up, needs 2  no spare  safe
                   balanced-db    3 up, needs 3  no spare  safe
-                  why:    east-heavy-db  may lose acknowledged writes that hadn't
-                                         reached w1 and n1, usually few
                   terms:  'may lose' means lost if east never returns
               east-heavy-db had more than half of its votes in one region, and stopped
               with it. The number of votes was right, but the places were not.
@@ -476,8 +460,6 @@
                   small-db       1 up, needs 2  DOWN      may lose writes
                   balanced-db    3 up, needs 3  no spare  safe
                   east-heavy-db  3 up, needs 3  no spare  safe
-                  why:    small-db  may lose acknowledged writes that hadn't reached n1,
-                                    usually few
                   terms:  'may lose' means lost if what failed never returns
               Here three votes are too few: only one is up. Five votes can lose any two
               machines, wherever they are. That is what two more replicas buy.
@@ -497,9 +479,6 @@
               Now the placement that looked wrong is the only one left. Two, two and one
               survives any region, or any two machines, but not every mix of them.
               Decide first which failures you must survive.
-              Keep in mind:
-                  risk:  small-db and balanced-db can lose data unless each rebuild
-                         finishes before the next step
     - run: lesson 4 --notes
       exit: 0
       stdout: |
@@ -530,8 +509,6 @@
                   Service  Quorum         Now       Data
                   mail     1 up, needs 2  DOWN      may lose writes
                   chat     2 up, needs 2  no spare  safe
-                  why:    mail  may lose acknowledged writes that hadn't reached c1,
-                                usually few
                   terms:  'may lose' means lost if feed-7 never returns
               Feed 7 runs through a wall, to rack a1 in one room and rack b1 in the
               next. mail had two replicas in two rooms, but on one fuse. chat was lucky:
@@ -606,8 +583,6 @@
                   Service   Quorum         Now       Data
                   small-db  2 up, needs 2  no spare  safe
                   large-db  4 up, needs 3  degraded  safe
-                  why:  small-db  r1 couldn't become leader: it lacked writes that r3
-                                  has
               With r1's vote, small-db can elect a leader again. So before you drain,
               know how to undo it quickly. And a service that must survive an accident
               during maintenance needs two spares: five replicas, not three.
@@ -644,8 +619,6 @@
                   standby-db  2 primaries           SPLIT BRAIN  LOST writes
                   mirror-db   1 reachable, needs 2  DOWN         safe
                   quorum-db   2 reachable, needs 2  no spare     safe
-                  why:  standby-db  e1 and w1 both lead
-                                    lost all writes since step 1 on the losing side
               standby-db has two leaders: a split brain. mirror-db stops. In quorum-db,
               west and cloud are also two of three, but here, the cloud votes for no new
               leader while it hears from the old one. Otherwise the lead could swing
@@ -667,7 +640,6 @@
                   Service     Quorum          Now  Data
                   standby-db  primary up + 1  ok   LOST writes
                   and 2 more: ok
-                  why:  standby-db  lost all writes since step 1 on the losing side
               standby-db had two histories, and must give up one. The newer leader wins.
               What the east wrote after the cut is lost, though it was confirmed to
               customers. No rule keeps both tickets.
@@ -691,7 +663,6 @@
                   standby-db  primary up + 1  ok        LOST writes
                   quorum-db   2 up, needs 2   no spare  safe
                   mirror-db   2 up, needs 2   ok        safe
-                  why:  standby-db  lost all writes since step 1 on the losing side
               East and west are still two of three. Two places can't tell a failure from
               a cut cable. A third vote is cheap, and as a witness, it needs no full
               copy of the data.
@@ -732,9 +703,6 @@
                   backup-db   no primary     DOWN      may lose up to 24 h
                   standby-db  primary up     no spare  LOST up to 1 s
                   quorum-db   2 up, needs 2  no spare  safe
-                  why:    backup-db   may lose all writes since the last backup
-                          standby-db  lost acknowledged writes that hadn't reached s2
-                                      yet
                   terms:  'may lose' means lost if main never returns; LOST is final
               The standby took over without #13. The backup lacks the whole day. How
               much you may lose is your recovery point objective, RPO: a target that you
@@ -926,11 +894,6 @@
                   coordinator   0 of 1 up      DOWN             -
                   multi-master  2 up, needs 1  degraded         may lose up to 1 s
                   consensus     2 up, needs 2  no spare         safe
-                  why:    backup                    may lose all writes since the last
-                                                    backup
-                          standby and multi-master  may lose acknowledged writes that
-                                                    hadn't reached the other replicas
-                                                    yet
                   terms:  'may lose' means lost if east never returns
               The backup needs a restore, and the standby an operator. 2PC waits for the
               east, which had its coordinator and a vote. Multi-master's clients switch
@@ -1006,10 +969,6 @@
                   active-passive  primary up     no spare  LOST up to 1 s
                   active-active   1 up, needs 1  no spare  may lose up to 1 s
                   stretched       2 up, needs 2  no spare  safe
-                  why:    active-passive  lost acknowledged writes that hadn't reached
-                                          the other replicas yet
-                          active-active   may lose acknowledged writes that hadn't
-                                          reached the other replicas yet
                   terms:  'may lose' means lost if paris never returns; LOST is final
               Only the stretch cluster has #13 in Lyon, because it waited. So you either
               wait on every write, or risk data in a disaster. With an RPO of zero,
@@ -1072,7 +1031,6 @@
                   lease        0 up, needs 1   DOWN             may lose all
                   └ fenced-db  primary up + 1  WAITS FOR lease  safe
                   unfenced-db  primary up + 1  ok               safe
-                  why:    lease  no copy of the data is up, and there is no backup
                   terms:  'may lose' means lost if cloud never returns
               That is the price of a lease: nobody can renew it, so a healthy fenced-db
               stops writing within 30 s. This is why leases usually come from a
@@ -1096,10 +1054,6 @@
                   unfenced-db  2 primaries, sides 1 and 2  SPLIT BRAIN  LOST writes
                   fenced-db    side 2: primary up          no spare     LOST up to 31 s
                   lease        1 up, needs 1               ok           safe
-                  why:  unfenced-db  e1 and w1 both lead
-                                     lost all writes since step 3 on the losing side
-                        fenced-db    lost what the old leader accepted until it noticed
-                                     the partition
               unfenced-db has two leaders. In fenced-db, the old primary stopped within
               30 s, and the standby began after 90 s, without #12. Fencing prevents two
               writers, not the loss of writes that weren't copied.
@@ -1397,3 +1351,20 @@
   run: lesson 1 --notes
   exit: 0
   text: [One rack]
+
+- name: notes-step-number
+  why: The notes number slides, so they must not name a step of the simulation.
+  yaml: |
+    faultline: 1
+    levels: [room, server]
+    topology: {left: [s1], right: [s2]}
+    services:
+      shop: {system: primary-standby, failover: auto, replicas: [s1, s2]}
+    lesson:
+      - {say: Two servers.}
+      - {say: A write reaches both., write: true}
+      - {say: The cable is cut., ask: cut left right, questions: [sides]}
+  run: "lesson FILE --notes"
+  exit: 0
+  text: [SPLIT BRAIN]
+  not_text: ['since\s+step\s+1\b']

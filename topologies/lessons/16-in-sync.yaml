@@ -22,7 +22,7 @@ lesson:
   - say: >-
       Two Kafka topics have a replica on each of three brokers, and k1 leads. Replicas that keep up with
       the leader are "in sync". With acks=all, a write is confirmed once all of those have it, as #12 is
-      now.
+      now. A separate controller keeps the list of them, and chooses each leader.
     write: true
   - say: >-
       clicks needs 1 replica in sync, and payments needs 2. That setting is min.insync.replicas. Now a
@@ -42,14 +42,16 @@ lesson:
       Producers send #13. clicks confirms it with a single copy. payments has too few replicas in sync, so
       k1 refuses the write before storing it.
     write: true
-  - say: >-
-      A fire destroys k1. Then k2 starts again. k2 and k3 are up, but neither is in sync.
-    first: kill k1
-    ask: heal k2
+  - say: A fire destroys k1. k3 is still up, but it isn't in sync.
+    ask: kill k1
     questions: [runs]
     explain: >-
-      payments has confirmed nothing since k2 left, so the controller kept k2 as an "eligible leader
-      replica". New clusters do that since Kafka 4.1. In older ones, payments waits for k1, as clicks does.
+      The controller doesn't let k3 lead, because it may lack confirmed writes. It does lack #13 of
+      clicks, which was only on k1.
+  - say: >-
+      k2 starts again, and clicks still waits for k1. But payments has confirmed nothing since k2 left, so
+      the controller kept k2 as an "eligible leader replica". New clusters do that since Kafka 4.1.
+    do: heal k2
   - say: >-
       k1 will never be back, so an operator lets k2 lead clicks: an unclean election. clicks
       confirmed #13, and has lost it. payments never did, so its producer knew that it had to try again.

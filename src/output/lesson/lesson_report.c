@@ -87,7 +87,6 @@ static void print_reasons(FILE *out, const struct state *s)
 
 	outcome_table_init(&t, &(struct outcome_source){.state = s});
 	document_add_outcome_rows(&doc, &t, TENSE_NOW, DETAIL_DECISIVE);
-	document_add_causes(&doc, &t, DETAIL_DECISIVE);
 	print_section(out, "Why?", &doc);
 }
 
@@ -143,14 +142,14 @@ static void note_idle_actions(void *context, const struct state *s, const struct
 	document_add_idle_actions(doc, s, step, effects);
 }
 
-/* Prints the lines of `doc`, and what else `whatif` would warn about. */
+/* Prints the lines of `doc`, and what `whatif` assumes. Its risks count steps, and not slides. */
 static void print_caveats(FILE *out, const struct state *s, struct document *doc)
 {
 	doc->model = engine_model(state_first_engine(s));
 	document_add_data_conditions(doc, s);
-	document_add_assumed_rebuilds(doc, s);
 	document_add_ignored_settings(doc, s);
 	document_add_shared_assumptions(doc, s);
+	VEC_KEEP(line, &doc->lines, line->label != LABEL_RISK);
 	if (doc->lines.len)
 		print_section(out, "Keep in mind:", doc);
 }

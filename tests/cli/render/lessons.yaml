@@ -524,3 +524,46 @@
   steps:
     - {run: render FILE --panel lesson --keys t, exit: 0, text: [db would stop and may lose all data]}
     - {run: render FILE --panel lesson --keys t1, exit: 0, text: ["'may lose' means lost if r1 never"], not_text: [db would stop and may lose all data]}
+
+- name: slide-drops-count
+  why: At 80x24, the row of a service that has stopped keeps its count, which is the lesson.
+  yaml: |
+    faultline: 1
+    levels: [zone, machine]
+    topology: {zone-a: [a1, a2, a3], zone-b: [b1, b2, b3], zone-c: [c1]}
+    services:
+      three-db: {system: raft, replicas: [a1, a2, b1]}
+      six-db: {system: raft, replicas: [a1, a2, a3, b1, b2, b3]}
+      spread-db: {system: raft, replicas: [a1, b1, c1]}
+    lesson:
+      - {say: A zone fails., do: kill zone-a}
+  run: "render FILE --panel lesson --size 80x24"
+  exit: 0
+  text: ['three-db .* 1/3 +2 +DOWN']
+
+- name: reaches-the-dead
+  why: Nothing reaches both ends of a cut link once one of them is dead.
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [n1, n2, n3]
+    services:
+      db: {system: raft, replicas: [n1, n2, n3]}
+    lesson:
+      - {say: A link fails and then a machine., first: cut n1 n3, do: kill n1}
+  run: "render FILE --panel lesson --size 100x30"
+  exit: 0
+  text: [link cut]
+  not_text: ['reaches both']
+
+- name: a-lagging-follower-is-not-in-sync
+  why: Clients still reach a follower that is only cut from its leader, and that leader still leads.
+  yaml: |
+    faultline: 1
+    levels: [broker]
+    topology: [k1, k2, k3]
+    services: {log: {system: kafka, replication_factor: 3, min.insync.replicas: 2, replicas: [k1, k2, k3]}}
+    lesson: [{say: Only k1 is in sync., first: cut k1 k3, do: drain k2, write: true}]
+  run: render FILE --panel lesson
+  exit: 0
+  text: ['log .*★.*□.*◐.* 1/3 +2 ']

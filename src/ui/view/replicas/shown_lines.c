@@ -375,6 +375,16 @@ static void hide_elected_leader(const struct ui *ui, uint32_t shard, replica_mar
 			mark->state = REPLICA_UP;
 }
 
+/* Without separate sides, clients still reach a follower that only its leader can't. */
+static void mark_lagging_followers(const struct ui *ui, uint32_t shard, replica_marks *marks)
+{
+	if (shown_sides(ui) || grid_snapshot_of(ui, shard)->quorum.unit != UNIT_IN_SYNC)
+		return;
+	VEC_EACH(mark, marks)
+		if (mark->state == REPLICA_CUT_OFF)
+			mark->state = REPLICA_BEHIND;
+}
+
 /* If a partition stops a shard on all sides, none of them looks like the winner. */
 static void level_stopped_sides(const struct ui *ui, uint32_t shard, replica_marks *marks)
 {
@@ -382,6 +392,7 @@ static void level_stopped_sides(const struct ui *ui, uint32_t shard, replica_mar
 	const struct shard_snapshot *now = grid_snapshot_of(ui, shard);
 	bool is_divided = false;
 
+	mark_lagging_followers(ui, shard, marks);
 	if ((now->flags & stopped) != stopped || now->quorum.margin != QUORUM_LOST)
 		return;
 	VEC_EACH(mark, marks)
