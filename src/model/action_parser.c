@@ -607,6 +607,16 @@ static bool complain_of_extra_word(struct parser *p, enum verb verb)
 	                   verb_forms[verb].takes);
 }
 
+/* Returns the verb of the last action, if the current word is one more domain for it, or VERBS. */
+static enum verb continued_verb(const struct parser *p)
+{
+	const enum verb verb = p->actions.len ? p->actions.at[p->actions.len - 1].verb : VERBS;
+	const bool takes_list = verb == VERB_KILL || verb == VERB_DRAIN || verb == VERB_HEAL ||
+	                        verb == VERB_REPLACE || verb == VERB_ISOLATE;
+
+	return takes_list && names_place(p, p->words[p->at]) ? verb : VERBS;
+}
+
 static bool parse_action(struct parser *p)
 {
 	size_t noperands = 0;
@@ -619,10 +629,11 @@ static bool parse_action(struct parser *p)
 		return false;
 	}
 	enum verb verb = verb_beginning_with(p->words[p->at]);
-	if (verb == VERBS)
+	if (verb < VERBS)
+		p->at++;
+	else if ((verb = continued_verb(p)) == VERBS)
 		return complain_of_verb(p, p->words[p->at]);
 	const struct verb_form *form = &verb_forms[verb];
-	p->at++;
 	while (p->at + noperands < p->nwords && !is_connective(p->words[p->at + noperands]))
 		noperands++;
 	if (noperands < form->least && verb != VERB_SLOW)
