@@ -115,17 +115,21 @@ static bool has_one_primary(const struct condition_group *group)
 	return group->places.len == 1 && !group->first->is_example;
 }
 
-static void add_late_restart(struct document *doc, const struct condition_group *group)
+/* Once another step has followed, the failover is over. */
+static void add_late_restart(struct document *doc, const struct condition_group *group,
+                             size_t nsteps)
 {
+	const bool is_past = group->first->step < nsteps;
+	const char *loses = is_past ? "would have lost" : group->services.len == 1 ? "loses" : "lose";
 	const struct data_amount loss = group->first->loss;
 	const char *amount = loss.kind >= AMOUNT_PART ? "all of that primary's data" : "more writes";
 
 	if (loss.kind == AMOUNT_LIMITED)
 		amount = document_text(doc, "up to {exact %jd} of writes", loss.limit);
 	document_line(
-		doc, LABEL_RISK, "if %s restarts before the failover, %s %s %s",
+		doc, LABEL_RISK, "if %s %s before the failover, %s %s %s",
 		has_one_primary(group) ? document_text(doc, "{place %u}", *group->places.at) : "a primary",
-		name_services_of(doc, group), group->services.len == 1 ? "loses" : "lose", amount);
+		is_past ? "had restarted" : "restarts", name_services_of(doc, group), loses, amount);
 }
 
 static void add_rebuilt_primary(struct document *doc, const struct condition_group *group)
@@ -230,7 +234,7 @@ static void add_condition_groups(struct document *doc, const condition_groups *g
 		else if (group->first->kind == CONDITION_LEADER_FIRST)
 			add_start_rule(doc, group);
 		else if (group->first->kind == CONDITION_LATE_RESTART)
-			add_late_restart(doc, group);
+			add_late_restart(doc, group, nsteps);
 		else
 			add_order(doc, group, nsteps);
 		has_more |= group->first->is_example && is_order(group->first->kind);

@@ -23,7 +23,7 @@
     - run: render FILE --panel replicas --keys ':kill n3 then promote pg then heal n3<Enter>y'
       text: ['n3 was rebuilt as a standby of pg']
     - run: render FILE --panel replicas --keys ':kill n5 then heal n5<Enter>'
-      text: ['if n5 restarts before the failover']
+      text: ['if n5 had restarted before the failover']
 
 - name: render-other-roles
   why: Patroni may choose the standby in the zone of its primary.

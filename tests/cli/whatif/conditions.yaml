@@ -163,19 +163,19 @@
       text: ['if n1 restarts before the failover, db loses up to 1 h of writes']
     - run: whatif FILE kill n1 then heal n1
       exit: 0
-      text: ['if n1 restarts before the failover, db loses up to 1 h of writes']
+      text: ['if n1 had restarted before the failover, db would have lost up to 1 h of writes']
     - run: whatif FILE kill n3
       exit: 0
       text: ['  db ']
-      not_text: ['restarts before']
+      not_text: ['restart(s|ed) before']
     - run: whatif FILE drain n1
       exit: 0
       text: ['  db ']
-      not_text: ['restarts before']
+      not_text: ['restart(s|ed) before']
     - run: whatif FILE kill n1 and heal n1
       exit: 0
       text: ['  db ']
-      not_text: ['restarts before']
+      not_text: ['restart(s|ed) before']
 
 - name: conditions-quick-restart-with-append-only-file
   why: A restart then loses no more than the failover.
@@ -190,7 +190,7 @@
     - run: whatif FILE kill n1 then heal n1
       exit: 0
       text: ['LOST up to 1 s']
-      not_text: ['restarts before']
+      not_text: ['restart(s|ed) before']
 
 - name: conditions-quick-restart-without-persistence
   why: Even a clean shutdown leaves nothing on the disk.
