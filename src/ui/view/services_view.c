@@ -32,6 +32,7 @@ struct brief_cell {
 	char text[96];
 	enum tone tone;
 	int whole_w;
+	bool is_missed; /* a requirement about this level */
 };
 
 /* The record of a row. Its cells are those of the levels. */
@@ -112,6 +113,7 @@ static void add_level(struct document *doc, const struct ui *ui, const struct le
 	if (cell->mark != LEVEL_UNMARKED)
 		mark = document_text(doc, "%s ", level_mark_text(cell->mark, ui->ascii));
 	ret->tone = level_cell_tone(cell);
+	ret->is_missed = cell->mark == LEVEL_MISSED;
 	ret->whole_w = text_cells(mark) + text_cells(whole);
 	const char *passed = phrases.names_what_passed ?
 	                         document_text(doc, "%s, ", phrases.at[0].text) :
@@ -283,7 +285,20 @@ static void release_titles(struct ui *ui)
 	arena_release(&SERVICES(ui)->titles);
 }
 
-/* If room is short, the smallest levels are only in the pane. */
+/* If room is short, the smallest levels at which no requirement is missed are only in the pane. */
+static int rank_of_level(const struct ui *ui, int level, int nlevels)
+{
+	const int smallness = nlevels - 1 - level;
+
+	for (size_t row = 0; row < overlay_count_rows(ui); row++) {
+		const struct service_record *record = overlay_record(ui, row).at;
+
+		if (record && record->brief[level].is_missed)
+			return smallness;
+	}
+	return smallness ? nlevels + smallness : 0;
+}
+
 static void arrange_services(struct ui *ui)
 {
 	struct services *s = SERVICES(ui);
@@ -300,7 +315,8 @@ static void arrange_services(struct ui *ui)
 
 		s->columns[COL_FIRST_LEVEL + i] = (struct ui_table_column){
 			title, .max_cells = larger(text_cells(title), width_of_brief_cells(ui, i)),
-			.rank = nlevels - 1 - i, .before = arena_printf(&s->titles, "%s:", title)};
+			.rank = rank_of_level(ui, i, nlevels),
+			.before = arena_printf(&s->titles, "%s:", title)};
 	}
 	s->table = (struct ui_table){.name = "Services",
 	                             .columns = s->columns,

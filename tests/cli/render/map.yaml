@@ -768,3 +768,41 @@
       run 0 render case.yaml --size 50x30
       says '^>. a '
     done
+
+- name: map-hides-quorum
+  why: Long names of zones take no room from Up and Need.
+  yaml: |
+    faultline: 1
+    levels: [region, zone]
+    topology:
+      us-east1: [us-east1-b, us-east1-c, us-east1-d]
+      us-central1: [us-central1-a]
+    services:
+      coordination: {system: etcd, replicas: [us-east1-b, us-east1-b, us-east1-c, us-east1-c, us-east1-d, {at: us-central1-a, role: backup}], every: 24h}
+  run: "render FILE --size 80x24 --keys ':kill us-east1<Enter>'"
+  exit: 0
+  text: ['coord.* 0/5 +3 +DOWN']
+
+- name: and-continues-a-list-of-domains
+  why: Screens write "a and b", so the prompt takes that.
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [a, b, c]
+    services: {db: {system: etcd, replicas: [a, b, c]}}
+  steps:
+    - {run: "render FILE --keys ':kill a and b<Enter>'", exit: 0, text: [a and b failed, 'db .* 1/3 +2 +DOWN']}
+    - {run: whatif FILE drain a and b and kill c, exit: 0, text: [drain a b and kill c]}
+    - {run: whatif FILE kill a and kil b, exit: 2, text: ["did you mean 'kill'"]}
+    - {run: whatif FILE cut a b and c, exit: 2, text: ["'c' is not a valid action"]}
+
+- name: a-level-with-a-missed-requirement-keeps-its-column
+  why: The table of services drops the smallest levels first, but not the one that has the bad news.
+  yaml: |
+    faultline: 1
+    levels: [region, zone, room, rack, node]
+    topology: {r1: {z1: {o1: {k1: [n1, n2], k2: [n3]}}}, r2: {z2: {o2: {k3: [n4]}}}}
+    services: {db: {system: etcd, replicas: [n1, n2, n3], survive: [rack]}}
+  run: render FILE --panel services --size 80x24
+  exit: 0
+  text: ['Service .*rack']
