@@ -1,6 +1,8 @@
 /* side_writes - asks what the clients on each side of a partition get from a shard */
 #include "analysis/whatif/side_writes.h"
 
+#include "model/shard.h"
+#include "model/topology.h"
 #include "model/model.h"
 
 struct side_clients side_clients_of(const struct model *m, const uint16_t *sides)
