@@ -2,10 +2,11 @@
 
 #include <stdio.h>
 
+#include "analysis/survive/survive.h"
 #include "base/mem.h"
 #include "output/columns.h"
 #include "output/compare/compare_report.h"
-#include "output/design_text_p.h"
+#include "output/compare/compare_text_p.h"
 #include "output/words/phrases.h"
 
 enum {

@@ -3,12 +3,15 @@
 #include "analysis/survive/needs.h"
 #include "base/amount.h"
 #include "model/shown_services.h"
-#include "output/design_text_p.h"
+#include "output/compare/compare_text_p.h"
+#include "output/cut_reasons.h"
+#include "output/design_parts.h"
 #include "output/document/document_columns.h"
 #include "output/words/caveat_lines.h"
 #include "output/words/rough_time.h"
 #include "output/words/shard_counts.h"
 #include "output/words/unknown_lines.h"
+#include "output/write_path.h"
 
 #define REASONS_SHOWN 10
 #define MAX_TRIALS 200000 /* shards times domains, to find the failures behind the times */
@@ -175,7 +178,7 @@ static void begin_reason_row(struct document *doc, uint32_t service, place_id fa
 static void explain_stop(struct document *doc, const struct file_profiles *c, struct state *start,
                          uint32_t service, const struct longest_time *rto)
 {
-	const struct cuts_report question = {.target = TARGET_WRITES, .service = service};
+	const struct cut_subject subject = {service, .target = TARGET_WRITES};
 	const bool is_longest = rto->shard != NO_SHARD && !target_holds(TARGET_WRITES, &rto->outcome);
 	const place_id failed = is_longest ? *rto->by.failed : find_stopping_domain(c, service);
 
@@ -183,7 +186,7 @@ static void explain_stop(struct document *doc, const struct file_profiles *c, st
 		return;
 	begin_reason_row(doc, service, failed);
 	document_cell(doc, TONE_PLAIN, "stops: %s",
-	              explain_cut(doc, start, &question, service, &(struct cut_set){{failed}, 1}));
+	              explain_cut(doc, start, subject, &(struct cut_set){{failed}, 1}));
 	if (!is_longest || rto->time == DURATION_NONE)
 		return;
 	document_row(doc);

@@ -5,7 +5,7 @@
 #include "analysis/survive/survive.h"
 #include "output/columns.h"
 #include "output/cuts/cuts_report.h"
-#include "output/design_text_p.h"
+#include "output/cuts/cuts_text_p.h"
 #include "output/output_p.h"
 #include "output/unknowns_json_p.h"
 #include "output/words/name_words.h"

@@ -1,8 +1,10 @@
 /* cuts_text - the smallest sets of domains that break each service, and why they do */
 #include <string.h>
 
+#include "output/cut_reasons.h"
 #include "output/cuts/cut_tally_p.h"
-#include "output/design_text_p.h"
+#include "output/cuts/cuts_text_p.h"
+#include "output/design_parts.h"
 #include "output/document/document_columns.h"
 #include "output/words/caveat_lines.h"
 #include "output/words/role_lines.h"
@@ -226,8 +228,12 @@ static void add_set_rows(const struct cuts_table *t, const struct service_cuts *
 		              TEXT(&doc->arena, add_cut_members, doc->model, &s->set));
 		if (t->has_shards)
 			document_cell(doc, TONE_PLAIN, "%u of %u", s->shards, c->shards);
-		document_cell(doc, TONE_PLAIN, "%s",
-		              t->start ? explain_cut(doc, t->start, t->r, c->service, &s->set) : "-");
+		document_cell(
+			doc, TONE_PLAIN, "%s",
+			t->start ?
+				explain_cut(doc, t->start,
+		                    (struct cut_subject){c->service, t->r->shard, t->r->target}, &s->set) :
+				"-");
 	}
 	add_further_sets(doc, c, shown);
 }

@@ -4,7 +4,9 @@
 #include "base/sort.h"
 #include "model/names.h"
 #include "output/columns.h"
-#include "output/design_text_p.h"
+#include "output/cut_reasons.h"
+#include "output/cuts/cuts_text_p.h"
+#include "output/design_parts.h"
 #include "output/document/document_columns.h"
 #include "output/words/caveat_lines.h"
 #include "output/words/role_lines.h"
@@ -226,7 +228,7 @@ static void choose_reasons(const struct points *all, struct point_reason *ret)
 }
 
 /* Reads only get a line if writes have none. */
-static void explain_service(struct document *doc, struct state *start, struct cuts_report question,
+static void explain_service(struct document *doc, struct state *start, const char *shard,
                             uint32_t service, const struct point_reason *points)
 {
 	for (enum target t = 0; t < TARGETS; t++) {
@@ -234,9 +236,8 @@ static void explain_service(struct document *doc, struct state *start, struct cu
 
 		if (points->of[t] == ROOT || (t == TARGET_READS && points->of[TARGET_WRITES] != ROOT))
 			continue;
-		question.target = t;
 		document_line(doc, LABEL_WHY, "if {place %u} fails: %s", points->of[t],
-		              explain_cut(doc, start, &question, service, &set));
+		              explain_cut(doc, start, (struct cut_subject){service, shard, t}, &set));
 		document_subject(doc, "%s", design_service_name(doc, service));
 	}
 }
@@ -258,7 +259,7 @@ static void add_point_reasons(struct document *doc, const struct analysis *analy
 			document_line(doc, LABEL_MORE, "--verbose explains the other services");
 			break;
 		}
-		explain_service(doc, start, *r, s, &of[s]);
+		explain_service(doc, start, r->shard, s, &of[s]);
 	}
 	state_free(start);
 }

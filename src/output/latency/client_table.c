@@ -1,7 +1,8 @@
 /* client_table - what the clients in each region see, as a table and as JSON */
-#include "output/design_text_p.h"
+#include "output/design_parts.h"
 #include "output/document/document_columns.h"
 #include "output/latency/client_table_p.h"
+#include "output/latency/latency_report.h"
 
 enum { CLIENTS_IN_TABLE = 18 };
 

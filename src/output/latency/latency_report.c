@@ -3,9 +3,9 @@
 #include <stdio.h>
 
 #include "output/columns.h"
-#include "output/design_text_p.h"
 #include "output/latency/client_table_p.h"
 #include "output/latency/latency_report.h"
+#include "output/latency/latency_text_p.h"
 #include "output/output_p.h"
 
 static domain_id place_of_replica(const struct model *m, uint32_t shard, uint16_t replica)

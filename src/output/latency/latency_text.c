@@ -1,12 +1,14 @@
 /* latency_text - how long the requests of each service wait for the network, and for whom */
 #include <inttypes.h>
 
-#include "output/design_text_p.h"
+#include "output/design_parts.h"
 #include "output/document/document_columns.h"
 #include "output/latency/client_table_p.h"
+#include "output/latency/latency_text_p.h"
 #include "output/output_p.h"
 #include "output/words/unknown_lines.h"
 #include "output/words/why_words.h"
+#include "output/write_path.h"
 
 #define CHANGES_EXPLAINED 5
 

@@ -5,7 +5,9 @@
 
 #include "analysis/odds/failover_time.h"
 #include "analysis/whatif/lookahead.h"
-#include "output/design_text_p.h"
+#include "output/cut_reasons.h"
+#include "output/design_parts.h"
+#include "output/odds/odds_report.h"
 
 /* ---- rates ---- */
 
@@ -89,8 +91,7 @@ struct cut_set find_overlap(const struct odds_subject *s, const struct importanc
 void explain_outage(struct document *doc, const struct odds_subject *s, const struct cut_set *set)
 {
 	const char *shard = str_text(doc->model->strings, doc->model->shards[s->shard].name);
-	const struct cuts_report question = {
-		.target = s->target, .service = s->service, .shard = shard};
+	const struct cut_subject subject = {s->service, shard, s->target};
 
 	ARRAY_EACH(place, set->domains, set->size)
 		add_own_rate(doc, *place);
@@ -99,7 +100,7 @@ void explain_outage(struct document *doc, const struct odds_subject *s, const st
 	document_row(doc);
 	document_cell(doc, TONE_STRONG, "%s", design_service_name(doc, s->service));
 	document_cell(doc, TONE_PLAIN, "%s", TEXT(&doc->arena, add_cut_members, doc->model, set));
-	document_cell(doc, TONE_PLAIN, "%s", explain_cut(doc, s->start, &question, s->service, set));
+	document_cell(doc, TONE_PLAIN, "%s", explain_cut(doc, s->start, subject, set));
 }
 
 void explain_failover(struct document *doc, const struct odds_subject *s, place_id failed)

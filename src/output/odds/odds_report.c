@@ -4,8 +4,8 @@
 #include "analysis/odds/failover_time.h"
 #include "analysis/odds/odds.h"
 #include "output/columns.h"
-#include "output/design_text_p.h"
 #include "output/odds/odds_report.h"
+#include "output/odds/odds_text_p.h"
 #include "output/output_p.h"
 #include "output/unknowns_json_p.h"
 

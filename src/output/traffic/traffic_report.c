@@ -3,9 +3,9 @@
 #include <stdio.h>
 
 #include "output/columns.h"
-#include "output/design_text_p.h"
 #include "output/output_p.h"
 #include "output/traffic/traffic_report.h"
+#include "output/traffic/traffic_text_p.h"
 
 enum {
 	FLOW_FROM, FLOW_TO, FLOW_BYTES, FLOW_BANDWIDTH, FLOW_ASSUMED, FLOW_USED, FLOW_PRICE,

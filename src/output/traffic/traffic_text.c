@@ -3,9 +3,10 @@
 
 #include "base/amount.h"
 #include "base/prose.h"
-#include "output/design_text_p.h"
+#include "output/design_parts.h"
 #include "output/document/document_columns.h"
 #include "output/output_p.h"
+#include "output/traffic/traffic_text_p.h"
 #include "output/words/unit_words.h"
 #include "output/words/unknown_lines.h"
 

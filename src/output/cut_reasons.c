@@ -1,6 +1,9 @@
 /* cut_reasons - why a set of domains breaks a service: the reasons of `check`, short for a cell */
+#include <string.h>
+
 #include "analysis/whatif/lookahead.h"
-#include "output/design_text_p.h"
+#include "output/cut_reasons.h"
+#include "output/design_parts.h"
 #include "output/words/phrases.h"
 #include "output/words/reason_words.h"
 #include "output/words/vocabulary.h"
@@ -67,20 +70,22 @@ static const char *explain_broken_shard(struct document *doc, const struct shard
 	return document_brief_reasons(doc, &reasons);
 }
 
-const char *explain_cut(struct document *doc, struct state *start, const struct cuts_report *r,
-                        uint32_t service, const struct cut_set *set)
+const char *explain_cut(struct document *doc, struct state *start, struct cut_subject subject,
+                        const struct cut_set *set)
 {
-	const struct service *sv = &doc->model->services[service];
+	const struct service *sv = &doc->model->services[subject.service];
 	CLEANUP(vec_release) named_ids shards = {0};
 	CLEANUP(shard_why_release) struct shard_why why = {.replicas = NULL};
 	struct shard_snapshot then;
 
 	for (uint32_t shard = sv->first_shard; shard < sv->first_shard + sv->nshards; shard++)
-		if (cuts_include_shard(doc->model, r, shard))
+		if (!subject.shard ||
+		    !strcmp(str_text(doc->model->strings, doc->model->shards[shard].name), subject.shard))
 			vec_push(&shards, shard);
-	const struct suspected_cut cut = {set->domains, set->size, shards.at, shards.len, r->target};
+	const struct suspected_cut cut = {set->domains, set->size, shards.at, shards.len,
+	                                  subject.target};
 
 	if (!lookahead_broken_shard(start, &cut, &why, &then))
 		return "-";
-	return explain_broken_shard(doc, &why, &then, r->target, set);
+	return explain_broken_shard(doc, &why, &then, subject.target, set);
 }

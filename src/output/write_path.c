@@ -1,6 +1,7 @@
 /* write_path - what a write waits for, and where its time comes from */
 #include "analysis/latency/round_trips.h"
-#include "output/design_text_p.h"
+#include "output/design_parts.h"
+#include "output/write_path.h"
 
 struct timed_write find_timed_write(const struct model *m, const struct rtts *rtts,
                                     const struct shard_latency *all, uint32_t service,
