@@ -81,14 +81,14 @@ class SameWords:
                 "check": as_limit(read_table(check)[name, "shared"]),
                 "worst": first_match(rf"  ((?:may lose(?! writes\*)|LOST)[^:\n]*): .*\b{name}\b", worst),
                 "revive": self.loss_in_revive(revive, name),
-                "the grid": as_limit(self.column(now, name, "Data")),
-                "the forecast": as_limit(self.column(forecast, name, "If you press Enter").replace("would lose", "LOST")),
+                "the grid": as_limit(self.data_cell(now, name)),
+                "the forecast": as_limit(self.data_cell(forecast, name).replace("would lose", "LOST")),
                 "the table of services": re.split("  +", row_of(name, services).strip())[-1].replace("would lose ", "lost "),
             }
             if "other roles" in worst:  # these two show the worst roles that the product may choose
                 del views["check"], views["the table of services"]
             for view, text in views.items():
-                if sorted(losses_in(text)) != sorted(words):
+                if sorted(losses_in(text)) != sorted(foretold(words) if view == "the forecast" else words):
                     raise Miss(f"for {name}, {view} has '{text}', and whatif {words}")
         for text in whatif, check[check.index("If one fails"):], worst, revive:
             needs_condition = "may lose " in text and "way out:" not in text
@@ -104,12 +104,14 @@ class SameWords:
         return line("data") or line("gone") and "may lose all" or cost and "may lose " + (cost if "up to" in cost else "writes")
 
     @staticmethod
-    def column(screen: str, service: str, title: str) -> str:
-        start = len(first_match(rf"^(.*\bQuorum\b.* ){title}", screen))
-        if not start:
-            raise Miss(f"the grid has no column '{title}'")
-        rows = re.findall(rf"^ {service} .*", screen, re.MULTILINE)
-        return str(re.split("  +", rows[0][start:])[0])
+    def data_cell(screen: str, service: str) -> str:
+        """Returns the cell after the state, which follows Need."""
+        return first_match(rf"^ {service} .*? (?:\d*→)?[\d-]+   +(?:→ )?[A-Za-z].*?  +(?:→ )?(\S.*?)(?:  |$)", screen)
+
+
+def foretold(losses: list[str]) -> list[str]:
+    """The row of a forecast has the certain one of two losses, unless all data is at stake."""
+    return ["may lose all"] if "may lose all" in losses else losses[:1]
 
 
 class AnyWidth:

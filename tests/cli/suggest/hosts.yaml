@@ -49,12 +49,12 @@
       prod-eu-central-billing-postgres: {system: raft, replicas: [r1, r2, r3]}
       prod-eu-central-search-etcd: {system: raft, replicas: [r1, r2, r3]}
       vault: {system: raft, replicas: [r1, r2, r3]}
-  run: ["render", "FILE", "--size", "80x24", "--panel", "map"]
+  run: ["render", "FILE", "--size", "84x24", "--panel", "map"]
   exit: 0
   not_text: ['│[ •>]+(\S*…\S*) [^\n]*\n[^│\n]*│[ •>]+\1 ']
   text: ['orders', 'billing']
   mentions: |
-    r1 | r1 2 | r2 2 | r3 2 | 2 | r1 | r1 3 | 3 2s | r1
+    r1 | r1 3 2 2 | r2 3 2 2 | r3 3 2 2 | 3 2 2 | r1 3 | 3 2s | r1
 
 - name: hidden-destination
   why: "The list of fixes shows where the selected replica goes before Enter applies it."
@@ -105,14 +105,13 @@
       prod-use1-users-mysql: {system: primary-standby, replicas: [n1, n4]}
       prod-use1-carts-mysql: {system: primary-standby, replicas: [n1, n4]}
       prod-use1-stock-mysql: {system: primary-standby, replicas: [n1, n4]}
-  run: ["render", "FILE", "--size", "80x24", "--panel", "map", "--keys", "/r1<Enter>K3"]
+  run: ["render", "FILE", "--size", "80x24", "--panel", "map", "--keys", "/r1<Enter>K3<PgDn>"]
   exit: 0
-  text: ['(?is)may lose:.*(cop(y|ies)\b|backup|(all|every|no)\s[^\n]{0,12}replica)']
+  text: ['(?is)why:.*(cop(y|ies)\b|backup|(all|every|no)\s[^\n]{0,12}replica)']
   mentions: |
-    6 1 6 r1 | 1 17 30 | prod-use1-customer-profiles-mongodb | customer-profiles-shard-01 | prod-use1-orders-mysql 1s | n4
-    prod-use1-offers-mysql 1s | n4 | prod-use1-users-mysql 1s n4 | prod-use1-carts-mysql 1s n4 | prod-use1-stock-mysql 1s n4
-    prod-use1-customer-profiles-mongodb | customer-profiles-shard-01 0 2 | prod-use1-orders-mysql | prod-use1-offers-mysql
-    prod-use1-users-mysql | prod-use1-carts-mysql | prod-use1-stock-mysql | r1 | r1
+    6 1 6 r1 | 17 33 53 | 1s 31min 30s | prod-use1-stock-mysql 1s | 1s 31min 30s | prod-use1-customer-profiles-mongodb
+    customer-profiles-shard-01 | prod-use1-customer-profiles-mongodb | customer-profiles-shard-01 | 2
+    prod-use1-orders-mysql prod-use1-offers-mysql | prod-use1-users-mysql prod-use1-carts-mysql | prod-use1-stock-mysql | 1s | n4 | r1
 
 - name: redis-process
   why: One Redis process serves one shard, so a fix starts a new one, or fails a shard over.
@@ -338,7 +337,7 @@
       three: {system: single, replicas: [a, {at: b, role: backup}]}
   run: render FILE --size 120x40 --keys K3
   exit: 0
-  text: ['one: all data; no copy.*\s+two: all data; no copy.*\s+three: .*; newer than the last backup']
+  text: ['(?s)one and two .*no copy of the data is up.*three .*all writes since the last backup']
 
 - name: a-bucket-gets-no-server
   why: A region without zones that only has backups is a bucket. Nothing is restored into it, or moved there, even as a last resort.
