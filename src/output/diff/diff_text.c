@@ -15,7 +15,7 @@
 
 #define TOPIC_ROWS 8u /* JSON has all of them */
 #define NAMES_SHOWN 4u
-#define NOTHING "-"
+#define EMPTY_CELL "-"
 
 /* ---- rows ---- */
 
@@ -72,7 +72,7 @@ static void fill_row(struct diff_rows *r, const char *subject, const char *what,
 /* Returns a name in either file. */
 static const char *name_of(struct diff_rows *r, enum diff_side side, add_item_fn *add, uint32_t id)
 {
-	return id == NO_MATCH ? NOTHING : TEXT(&r->a->arena, add, diff_model(r->d, side), id);
+	return id == NO_MATCH ? EMPTY_CELL : TEXT(&r->a->arena, add, diff_model(r->d, side), id);
 }
 
 static void add_place_with_level(struct strbuf *sb, const struct model *m, place_id p)
@@ -526,10 +526,10 @@ static void add_setting_rows(struct diff_rows *r, const struct setting_change *a
 	ARRAY_EACH(c, all, n)
 		if ((c->sense ? c->sense : DIFF_CHANGED) == r->sense &&
 		    begin_row_about(r, diff_service_named(r->d, c->service)))
-			fill_row(
-				r, clean_or(r->a, c->service, "the file"), clean_or(r->a, c->what, NOTHING),
-				clean_or(r->a, c->at[DIFF_OLD], NOTHING),
-				clean_or(r->a, c->at[DIFF_NEW], c->is_one_of_several ? "not required" : NOTHING));
+			fill_row(r, clean_or(r->a, c->service, "the file"), clean_or(r->a, c->what, EMPTY_CELL),
+			         clean_or(r->a, c->at[DIFF_OLD], EMPTY_CELL),
+			         clean_or(r->a, c->at[DIFF_NEW],
+			                  c->is_one_of_several ? "not required" : EMPTY_CELL));
 	end_topic(r);
 }
 
@@ -598,7 +598,7 @@ static void add_doubt_rows(struct diff_rows *r)
 {
 	VEC_EACH(f, &r->d->doubts[DIFF_NEW])
 		if (begin_row(r))
-			fill_row(r, clean_or(r->a, (*f)->service, NOTHING),
+			fill_row(r, clean_or(r->a, (*f)->service, EMPTY_CELL),
 			         document_text(r->a, "requirement '{text %s}'", (*f)->requirement), "missed",
 			         "in doubt");
 	end_topic(r);
@@ -704,9 +704,9 @@ static void fill_one_sided(struct diff_rows *r, enum diff_side side, const char 
                            const char *what, const char *value)
 {
 	if (side == DIFF_OLD)
-		fill_row(r, subject, what, value, NOTHING);
+		fill_row(r, subject, what, value, EMPTY_CELL);
 	else
-		fill_row(r, subject, what, NOTHING, value);
+		fill_row(r, subject, what, EMPTY_CELL, value);
 }
 
 static void add_service_rows(struct diff_rows *r, enum diff_side side)
@@ -729,7 +729,7 @@ static const char *name_parent(struct diff_rows *r, enum diff_side side, domain_
 {
 	const domain_id parent = domain_written_parent(diff_model(r->d, side), d);
 
-	return parent == ROOT ? NOTHING : name_of(r, side, add_place_with_level, parent);
+	return parent == ROOT ? EMPTY_CELL : name_of(r, side, add_place_with_level, parent);
 }
 
 /* Adds a domain that has another name, or another parent. */
