@@ -12,14 +12,14 @@ acks:
     key: replication_factor
     value: '3'
   how:
-  - with kafka-reassign-partitions.sh, give every topic, including internal ones such as __consumer_offsets and __transaction_state, at least as many replicas as the file says, spread like the file's, and wait until --verify reports it as completed; for later topics, raise default.replication.factor, offsets.topic.replication.factor, transaction.state.log.replication.factor and share.coordinator.state.topic.replication.factor to that number on each broker and controller, and restart those that changed one at a time, waiting until all replicas are in sync after each
+  - set acks=all in the producers, at least for this step, or its restarts can lose writes; with kafka-reassign-partitions.sh, give every topic, including internal ones such as __consumer_offsets and __transaction_state, at least as many replicas as the file says, spread like the file's, and wait until --verify reports it as completed; for later topics, raise default.replication.factor, offsets.topic.replication.factor, transaction.state.log.replication.factor and share.coordinator.state.topic.replication.factor to that number on each broker and controller, and restart those that changed one at a time, waiting until all replicas are in sync after each
   - set acks=all in the producers; reassign every topic that has fewer replicas than the file says, including the internal ones, and wait until that is completed; then raise min.insync.replicas to 2 for each topic
-  missing: 2
-  pause: 1.8
+  missing: 0
+  pause: 1.3
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 935
+  writes: 770
 acks-alone:
   edits:
   - do: set

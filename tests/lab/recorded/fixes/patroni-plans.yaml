@@ -1,7 +1,44 @@
 # Written by `lab.py --save fix`. `pause` is the longest during the fix, and `runs` is about the failure after it.
 adopt-and-move:
-  failed: ValueError('not enough values to unpack (expected 1, got 0)')
+  edits:
+  - do: create
+    of: etcd
+  - do: set
+    of: db
+  - do: add
+    new: n3
+    of: db
+  - do: move
+    new: n4
+    of: db
+    old: n2
+  forecast: 40
+  how:
+  - run PostgreSQL under Patroni, with synchronous_mode and its strict option, as follows
+  - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
+  - in bootstrap.dcs, set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
+  - in Patroni's bootstrap.dcs, repeat the servers' settings such as wal_level, and list each replication slot under slots, or Patroni drops it
+  - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
+  - do the same on each standby; for a synchronous one, that can pause writes
+  - on each server, ALTER SYSTEM RESET synchronous_standby_names, and reload; otherwise it overrides Patroni
+  - run patronictl restart for each standby, and last for the primary, which pauses writes
+  - wait until the leader's pg_stat_replication shows every standby streaming, and with synchronous_mode, patronictl list a synchronous one
+  - start Patroni there with the same scope, and wait until the leader's pg_stat_replication shows every standby streaming, and patronictl list a synchronous one
+  - give clients the new address, with a rolling restart if they need one
+  - start Patroni there, and wait until the leader's pg_stat_replication shows every standby streaming
+  - give clients the new address, with a rolling restart if they need one
+  - 'if the old one leads, hand over: patronictl switchover'
+  - then stop the old member, and wait until the leader's pg_stat_replication shows every standby streaming, and patronictl list a synchronous one
+  leader: n1
+  missing: 0
+  outage: 29.4
+  pause: 4.2
+  runs: true
+  should_run: true
+  skipped:
+  - 'if the old one leads, hand over: patronictl switchover'
   version: Patroni 3.0.2
+  writes: 385
 adopt-asynchronous:
   edits:
   - do: create
