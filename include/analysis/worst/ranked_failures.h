@@ -1,4 +1,4 @@
-/* ranked_failures - the ranking of `worst` as one list, followed by the failures that it remarks on */
+/* ranked_failures - the ranking of `worst` as one list, and then the failures that it remarks on */
 #ifndef ANALYSIS_WORST_RANKED_FAILURES_H
 #define ANALYSIS_WORST_RANKED_FAILURES_H
 

@@ -22,9 +22,8 @@ enum { MAX_ALWAYS_NAMED = 50 };
 /* ---- outcome_rows.c ---- */
 
 enum row_tense {
-	TENSE_NOW,   /* the columns Service, Quorum, Now and Data */
-	TENSE_THEN,  /* Then instead of Now, with long pauses. Data only if some isn't safe */
-	TENSE_WOULD, /* like that, in lowercase, for a screen that also has the present */
+	TENSE_NOW,  /* the columns Service, Quorum, Now and Data */
+	TENSE_THEN, /* Then instead of Now, with long pauses. Data only if some isn't safe */
 };
 /*
  * Adds the services that are affected, the worst first. Each stands below the one it waits for.
@@ -33,11 +32,6 @@ enum row_tense {
  */
 void document_add_outcome_rows(struct document *doc, const struct outcome_table *t,
                                enum row_tense tense, enum detail detail);
-/*
- * Adds the same table for a screen that shortens it by itself, with as many rows as any screen has.
- * The name of a service that is simply running is faint.
- */
-void document_add_forecast_rows(struct document *doc, const struct outcome_table *t);
 
 /* ---- outcome_cells.c ---- */
 

@@ -71,22 +71,6 @@ struct document_cell cell_of_quorum(struct document *doc, const struct outcome_l
 		TONE_PLAIN};
 }
 
-/* Only what has happened is red. */
-static enum tone tone_in_tense(enum health c, enum row_tense tense)
-{
-	const enum tone tone = health_terms[c].tone;
-
-	return tense == TENSE_WOULD && (tone == TONE_BAD || tone == TONE_LOSS) ? TONE_WARNING : tone;
-}
-
-/* Returns whether the line's worst result is a long pause that its `rto` accepts. */
-static bool has_accepted_pause(const struct outcome_line *line, enum health c)
-{
-	static const struct service without_rto;
-
-	return !health_is_problem(c) && line->pause > service_accepted_pause(&without_rto);
-}
-
 static struct document_cell cell_of_known_state(struct document *doc,
                                                 const struct outcome_line *line,
                                                 enum row_tense tense)
@@ -100,12 +84,8 @@ static struct document_cell cell_of_known_state(struct document *doc,
 
 	if (line->now->handicap && !health_is_problem(c))
 		return (struct document_cell){handicap_words[line->now->handicap], TONE_WARNING};
-	if (tense == TENSE_WOULD)
-		sb_add_future_health(&text, doc->model, has_accepted_pause(line, c) ? HEALTH_PAUSE : c,
-		                     &details);
-	else
-		sb_add_health(&text, doc->model, c, &details);
-	return (struct document_cell){sb_to_arena(&text, &doc->arena), tone_in_tense(c, tense)};
+	sb_add_health(&text, doc->model, c, &details);
+	return (struct document_cell){sb_to_arena(&text, &doc->arena), health_terms[c].tone};
 }
 
 /* Adds "(1)(3)". Several unknowns have these numbers in the lines below the table. */
@@ -144,15 +124,11 @@ struct document_cell cell_of_data(struct document *doc, const struct outcome_lin
                                   const struct row_form *form)
 {
 	const struct missing_data missing = line->now->missing;
-	enum tone tone = tone_of_missing_data(missing);
+	const enum tone tone = tone_of_missing_data(missing);
 	struct strbuf text = {0};
 
-	if (form->tense == TENSE_WOULD && missing.flags) {
-		sb_add_missing_data(&text, missing_data_per_shard(missing), MOOD_WOULD);
-		tone = TONE_WARNING;
-	} else if (missing.flags || !shows_doubt_as_state(line, form)) {
+	if (missing.flags || !shows_doubt_as_state(line, form))
 		sb_add_data(&text, line->now);
-	}
 	return (struct document_cell){sb_to_arena(&text, &doc->arena), tone};
 }
 

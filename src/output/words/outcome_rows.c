@@ -7,7 +7,6 @@
 
 enum {
 	MAX_ROWS_OF_QUESTION = 16, /* `can` only lists the services that its step concerns */
-	MAX_SCREEN_ROWS = 200,
 };
 
 /* ---- the order of rows ---- */
@@ -138,7 +137,7 @@ static void list_by_cause(const struct outcome_table *t, const outcome_line_list
 
 /* Adds a row for each health level among the lines that have none, the worst first. */
 static void add_folds(struct document *doc, const outcome_line_list *lines, const bool *is_shown,
-                      const struct outcome_table *t, enum row_tense tense)
+                      const struct outcome_table *t)
 {
 	enum { FOLDED = 1, SHOWN };
 	CLEANUP(free_pointer) uint8_t *fate = xcalloc(t->model->nservices + 1ul, sizeof(*fate));
@@ -162,8 +161,6 @@ static void add_folds(struct document *doc, const outcome_line_list *lines, cons
 	for (enum health c = HEALTH_LEVELS; c-- > 0;) {
 		const char *word = c == HEALTH_WAITS ? "WAITS FOR another" : health_word(c);
 
-		if (tense == TENSE_WOULD && shards[c] + services[c])
-			word = TEXT(&doc->arena, sb_add_as_forecast, word);
 		if (shards[c]) {
 			document_row(doc);
 			document_cell(doc, TONE_FAINT, "and {count %u} [more shard|more shards]: %s", shards[c], word);
@@ -218,7 +215,7 @@ static void add_plain_rows(struct document *doc, const struct outcome_table *t,
 		document_add_row_of_line(doc, row->line, row->depth, form);
 		is_shown[row->line - t->lines.at] = true;
 	}
-	add_folds(doc, &all, is_shown, t, form->tense);
+	add_folds(doc, &all, is_shown, t);
 }
 
 void document_add_outcome_rows(struct document *doc, const struct outcome_table *t,
@@ -241,25 +238,4 @@ void document_add_outcome_rows(struct document *doc, const struct outcome_table 
 		add_plain_rows(doc, t, &shown, &form);
 	}
 	document_add_loss_condition_of(doc, t);
-}
-
-void document_add_forecast_rows(struct document *doc, const struct outcome_table *t)
-{
-	struct row_form form = {.tense = TENSE_WOULD, .has_data = true};
-	CLEANUP(free_pointer) bool *is_shown = xcalloc(t->lines.len + 1, sizeof(*is_shown));
-	CLEANUP(vec_release) outcome_line_list all = {0};
-	CLEANUP(vec_release) listed_lines listed = {0};
-
-	outcome_table_worst_lines(t, &all);
-	vec_sort_with(&all, worst_shown_first, &form.tense);
-	list_by_cause(t, &all, form.tense, &listed);
-	document_add_row_headings(doc, &form);
-	ARRAY_EACH(at, listed.at, MIN(listed.len, (size_t)MAX_SCREEN_ROWS)) {
-		document_add_row_of_line(doc, at->line, at->depth, &form);
-		struct document_row *row = &doc->rows.at[doc->rows.len - 1];
-
-		row->cells[0].tone = shown_flags(at->line, form.tense) ? TONE_PLAIN : TONE_FAINT;
-		is_shown[at->line - t->lines.at] = true;
-	}
-	add_folds(doc, &all, is_shown, t, form.tense);
 }

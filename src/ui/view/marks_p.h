@@ -42,7 +42,6 @@ void mark_strip_release(struct mark_strip *strip);
 /* Returns the marks of a shard in `form`, or in the fullest shorter one that fits. */
 struct mark_strip fit_mark_strip(const struct ui *ui, uint32_t shard, enum strip_form form,
                                  int cells);
-int mark_strip_cells(const struct ui *ui, const struct mark_strip *strip);
 /* Returns the width to plan for a shard, whatever its state is. */
 int usual_strip_width(const struct model *m, uint32_t shard, enum strip_form form);
 void put_mark_strip(const struct ui *ui, struct pen *p, const struct mark_strip *strip);

@@ -266,13 +266,3 @@ bool pen_put_entry(struct pen *p, enum text_style style, const char *sign, const
 	pen_skip(p, gap);
 	return true;
 }
-
-void sb_add_first_words(struct strbuf *sb, const char *text, int cells, bool ascii)
-{
-	const char *dots = ascii ? " ..." : " …";
-	const char *blank = text_find_last_byte(
-		text, ' ', text_fit(text, larger(cells - text_cells(dots), 0)) + 1);
-
-	sb_addn(sb, text, blank ? (size_t)(blank - text) : 0);
-	sb_add(sb, dots + !blank);
-}

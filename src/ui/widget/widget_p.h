@@ -159,8 +159,6 @@ void lines_wrap(struct lines *ls, enum text_style style, int indent, int width, 
  */
 void lines_wrap_on(struct lines *ls, enum text_style style, int from, int indent, int width,
                    const char *text);
-/* Adds what fits of a text in whole words, and an ellipsis. */
-void sb_add_first_words(struct strbuf *sb, const char *text, int cells, bool ascii);
 
 /*
  * Wraps the last line to `width` cells. A row ends after a punctuation mark if it is at

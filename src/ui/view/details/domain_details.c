@@ -1,4 +1,4 @@
-/* domain_details - what `whatif` doesn't say about a domain: its status, a drain, and its supplies */
+/* domain_details - what `whatif` doesn't say about a domain: its status, a drain, its supplies */
 #include "ui/view/details/details_p.h"
 
 #include "analysis/whatif/lookahead.h"

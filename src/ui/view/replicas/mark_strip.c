@@ -112,11 +112,6 @@ static int end_of_marks(const struct ui *ui, const struct mark_strip *strip, siz
 	return text_cells(sb_text(&text));
 }
 
-int mark_strip_cells(const struct ui *ui, const struct mark_strip *strip)
-{
-	return end_of_marks(ui, strip, strip->marks.len) + strip->is_cut;
-}
-
 static enum text_style style_of_strip_mark(const struct strip_mark *mark)
 {
 	if (mark->is_lit)
