@@ -130,7 +130,7 @@ static void choose_all_culprits(struct planning *p, const struct goal *goal, boo
 {
 	const struct open_problem *left = goal->problem;
 
-	while (left && choose_culprits(p, goal, left->fault, share)) {
+	while (left && left->fault && choose_culprits(p, goal, left->fault, share)) {
 		const struct trial *t = plan_try(p->plan, p->adviser, share);
 
 		left = t ? find_problem(t, goal->key) : NULL;

@@ -1154,3 +1154,18 @@
   run: check FILE --verbose
   exit: 1
   text: ['failed: ']
+
+- name: a-part-of-a-plan-can-turn-a-miss-into-a-doubt
+  why: A doubt has no fault whose causes could be fixed next.
+  yaml: |
+    faultline: 1
+    levels: [region, zone]
+    topology: {region-1: [zone-1, zone-2], unknown: [zone-3]}
+    services:
+      svc0: {system: cassandra, write_consistency: ALL, read_consistency: ONE, replicas: [zone-2, zone-3, zone-1]}
+      svc1: {system: primary-standby, lag: 1s, replicas: [zone-3, zone-2], needs: {svc0: pass}}
+      svc2: {system: primary-standby, lag: 1s, replicas: [zone-3, zone-1], needs: {svc1: pass}, survive: [zone, region],
+        rpo: {zone: 0s, region: 8h}, rto: {zone: 0s, region: 1h}}
+  run: check FILE
+  exit: 1
+  text: ['(?m)^failed:']
