@@ -1,4 +1,8 @@
-/* design_parts - what the answers of cuts, odds, latency, traffic and compare share. Texts belong to the document */
+/*
+ * design_parts - what the answers of cuts, odds, latency, traffic and compare share
+ *
+ * The texts belong to the document.
+ */
 #ifndef OUTPUT_DESIGN_PARTS_H
 #define OUTPUT_DESIGN_PARTS_H
 

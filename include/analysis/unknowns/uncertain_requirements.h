@@ -21,7 +21,7 @@ typedef void interpreted_analysis_fn(const struct interpreted_analysis *under, v
  */
 void unknowns_analyze(struct analysis *a, const bool *wanted, interpreted_analysis_fn *visit,
                       void *context);
-/* Returns whether the analysis tries an unknown as a choice of roles: see survive/role_choices.h. */
+/* Returns whether the analysis tries an unknown as a choice of roles (survive/role_choices.h). */
 bool unknown_is_role_choice(const struct analysis *a, const struct unknown *u);
 
 enum uncertainty {

@@ -92,7 +92,7 @@ static bool has_spare(struct topic_limits t)
 
 /* ---- what the brokers need ---- */
 
-/* Keeps the limits if they let fewer brokers fail than the weakest so far. Returns whether it did. */
+/* Keeps the limits, and returns true, if they let fewer brokers fail than the weakest so far. */
 static bool offer_limits(struct arena *a, struct data_copies *weakest, struct topic_limits t,
                          const char *factor_key, const char *in_sync_key)
 {

@@ -117,8 +117,8 @@ bool has_unread_configuration(const struct manifests *m, const struct workload *
 /* ---- product_settings.c ---- */
 
 /*
- * Returns the value of a setting in a workload's variables or `configuration`, or NULL. It has a '$'
- * if the manifests don't show it. `names` are those of one setting, separated by spaces.
+ * Returns the value of a setting in a workload's variables or `configuration`, or NULL. It has a
+ * '$' if the manifests don't show it. `names` are those of one setting, separated by spaces.
  */
 const char *find_configured(struct arena *a, const struct workload *w, const char *configuration,
                             const char *names);

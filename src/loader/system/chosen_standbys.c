@@ -1,8 +1,8 @@
 /*
  * chosen_standbys - doubts which members are synchronous, if the product chooses them
  *
- * A list begins with its primary. Patroni picks the synchronous standbys itself, so the order of the
- * other members says nothing. The model takes the first ones, and has an unknown for each other
+ * A list begins with its primary. Patroni picks the synchronous standbys itself, so the order of
+ * the other members says nothing. The model takes the first ones, and has an unknown for each other
  * choice. If the file writes out the roles, these unknowns are only assumptions.
  */
 #include "loader/roles_p.h"

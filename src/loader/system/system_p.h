@@ -1278,7 +1278,7 @@ void add_untried_orders(struct loader *l, struct unknown d, size_t first);
 
 /* ---- chosen_standbys.c ---- */
 
-/* Adds the unknowns about which standbys of the current service its product has made synchronous. */
+/* Adds the unknowns about which standbys of the current service its product made synchronous. */
 void suspect_chosen_standbys(const struct system_use *u, const struct service_draft *draft);
 
 /* ---- unknown_values.c ---- */
