@@ -704,7 +704,7 @@
     - run: render --panel map --keys '?<PgDn>' input.yaml
       exit: 0
       stdout: |2
-         Help   lines 22 to 43 of 185                                         Esc back
+         Help   lines 22 to 43 of 188                                         Esc back
 
          Words: capitals need action now
          ok              it serves all requests, and all replicas are up
