@@ -109,6 +109,8 @@ void flux_variables_find(struct manifest_check *m);
 struct exported_room {
 	struct strbuf missing_pods; /* why the exports may lack pods, if they may */
 	struct manifests *pods;
+	struct source *files; /* that `pods` was read from */
+	size_t nfiles;
 	struct manifest_nodes nodes; /* from --nodes, if the exports have no nodes */
 	struct diag_list diags;
 };

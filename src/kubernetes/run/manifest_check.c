@@ -397,6 +397,25 @@ static const char *describe_missing_pods(struct exported_room *r, const struct m
 	return NULL;
 }
 
+/* Copies an export without the text that was pasted around its JSON. Lines keep their numbers. */
+static void copy_bare_json(const struct source *export, struct source *ret)
+{
+	CLEANUP(sb_release) struct strbuf text = {0};
+	const char *line;
+	bool is_inside = false, has_json = false;
+
+	for (size_t at = 0, len; (line = source_next_line(export, &at, &len));) {
+		is_inside |= len && *line == '{';
+		has_json |= is_inside;
+		sb_addn(&text, line, is_inside ? len : 0);
+		sb_addc(&text, '\n');
+		is_inside &= !len || *line != '}';
+	}
+	source_from_text(ret, export->name, has_json ? text.text : export->text,
+	                 has_json ? text.len : export->len);
+	ret->file = export->file;
+}
+
 const struct room_report *exported_room_find(struct exported_room *r,
                                              const struct input_request *in,
                                              const struct source *source, const struct model *m,
@@ -416,9 +435,13 @@ const struct room_report *exported_room_find(struct exported_room *r,
 												  .running = true,
 												  .missing_pods = describe_missing_pods(r, m),
 											  });
-	for (size_t i = 1; i < source_nfiles(source); i++)
-		ok &= manifests_add(r->pods, source_file(source, i), &r->diags);
-	if (!ok) /* the import has reported why */
+	r->nfiles = source_nfiles(source) - 1;
+	r->files = xcalloc(r->nfiles, sizeof(*r->files));
+	for (size_t i = 0; i < r->nfiles; i++) {
+		copy_bare_json(source_file(source, i + 1), &r->files[i]);
+		ok &= manifests_add(r->pods, &r->files[i], &r->diags);
+	}
+	if (!ok)
 		return NULL;
 	manifests_check(r->pods);
 	return manifests_room(r->pods, 0);
@@ -434,7 +457,7 @@ const struct room_report *exported_room_check(struct exported_room *r,
 	                                       exported_room_find(r, in, source, m, work_limit) :
 	                                       NULL;
 
-	if (report)
+	if (report || r->diags.errors)
 		diag_append(diags, &r->diags, 0);
 	return report;
 }
@@ -442,6 +465,9 @@ const struct room_report *exported_room_check(struct exported_room *r,
 void exported_room_release(struct exported_room *r)
 {
 	manifests_free(r->pods);
+	ARRAY_EACH(file, r->files, r->nfiles)
+		source_release(file);
+	free(r->files);
 	manifest_nodes_release(&r->nodes);
 	diag_release(&r->diags);
 	sb_release(&r->missing_pods);

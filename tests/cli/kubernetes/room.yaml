@@ -452,3 +452,15 @@
   run: check --nodes nodes.json FILE
   exit: 0
   text: [any zone +yes]
+
+- name: pasted-exports-get-the-room-check
+  fixture: room
+  why: With a prompt or a fence around it, the export passed without that check.
+  shell: |
+    cp cluster.json f.json
+    faultline check f.json --format gcc | cut -d: -f4- >clean.txt
+    grep -q FL607 clean.txt
+    for first in '$ kubectl get nodes,pods -A -o json' '```json' '// exported on Monday'; do
+      { echo "$first"; cat f.json; [ "$first" != '```json' ] || echo '```'; } >pasted.json
+      faultline check pasted.json --format gcc | cut -d: -f4- | cmp - clean.txt
+    done
