@@ -681,14 +681,14 @@
       stdout: |2
          Kafka, from topics.txt and…         Map  Replicas  Shards  Timeline
           NO SPARE   kafka-min2 has no spare.  broker-13 failed.
-        >broker-13           ha…1 ha…2 ha…3 unk… Quorum        Now
-         …min2/orders-0 ?    ★    ●    ·    ✕    needs 2       no spare
-         …min2/orders-1 ?    ·    ★    ●    ✕    needs 2       no spare
-         …min2/orders-2 ?    ●    ●    ★    ·    needs 2       ok
-         would stop          1    1    1         services
-         may lose data       0    0    0
-         ★ leader  ● replica  ✕ dead  ? in doubt
-
+        >broker-13            hall-1      hall-2      hall-3      unknown ✕
+         kafk…min2/orders-0 ? ★ broker-11 ● broker-12 ·           ✕ broker-13
+          2/3 need 2 no spare, 2 in sync
+         kafk…min2/orders-1 ? ·           ★ broker-12 ● broker-14 ✕ broker-13
+          2/3 need 2 no spare, 2 in sync
+         kafk…min2/orders-2 ? ● broker-11 ● broker-12 ★ broker-14 ·
+          3/3 need 2 ok, 3 in sync
+         would stop           1           1           1
          ─ Now ──────────────────────────────────────────────────────────────
          services: all are up
          pauses:   kafka-min2, 2 of 3 partitions: 9 s

@@ -965,11 +965,6 @@
     ] ^R           redo             redo it, or take the next step of a scenario
     b              branch           go to the selected step; your next action starts a branch
     x              drop-branch      delete the branch of the selected step; asks first
-    =              compare          compare the selected step with the current one
-    [              compare-back     both to their previous step
-    ]              compare-on       both to their next step
-    .              later-moment     recovery clock: next moment
-    ,              earlier-moment   recovery clock: previous moment
     Space          mark             mark several, then act on all in one step
     w              hurts            worst failures: what does the most damage
     p              pairs            two failures at once, or single ones again

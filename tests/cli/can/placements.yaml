@@ -54,8 +54,6 @@
         impossible: service=default name=default proven=true
         advice: kind=change
           edits: do=set service=default key=synchronous_mode value=true
-        advice: kind=accept
-          edits: do=set service=default key=may_lose value=30s
       mentions: |
         1 | default default | default | 30s default
     # a yes names the pause that it accepts, and how to hand over
@@ -307,16 +305,15 @@
         instead=/c now={down=/c/c-2/b8 writes=0 reads=0 data=0 next={writes={groups=1 domain=/a/a-1/b2} data={groups=1 domain=/a/a-2/b3}}}
             answer=no
         stops: service=orders name=orders-1,orders-2 harm=writes
-        first: do=move service=orders name=orders-2 from=/b/b-1/b5 to=/a/a-1/b1
         first: do=edit
         advice: kind=change
-          edits: do=move service=orders shard=orders-1 from=/b/b-1/b5 new_machine_in=/b/b-2 role=voter
-          edits: do=move service=orders shard=orders-2 from=/b/b-1/b5 to=/a/a-1/b1 role=voter
+          edits: do=add service=orders shard=orders-1 to=/c/c-1/b7
+          edits: do=add service=orders shard=orders-2 to=/a/a-1/b1
         doubts: id=kafka-controllers service=orders reading=service
             run="kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication"
         doubts: id=postgres-patroni-etcd service=archive reading=service run="etcdctl member list -w json"
       mentions: |
-        orders 2 3 1 2 | orders-0 2 2 | b8 | orders-1 b5 b-2 | orders-2 b5 b1 | orders | c
+        orders 2 3 1 2 | orders-0 2 2 | b8 | orders-1 b7 | orders-2 b1 | orders | c
     - run: can input.yaml drain a-1
       exit: 1
       facts: |

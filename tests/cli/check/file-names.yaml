@@ -266,8 +266,8 @@
       stdout: |2
          \x1b]0;owned\x07\x0d\x0a::error::forged<U+202E><U+200B>\x9b31m (simulation)           Map  Replicas  Shards  Timeline
           ALL SERVICES UP
-                    >a<      b       c       Quorum               If a fails
-         s           L       R       R       3 up, needs 2        -> no spare, pauses 2 s
+                    >a<      b       c         Up  Need   If a fails
+         s           L       R       R        3->2   2    -> no spare                                        pauses 2 s
          would stop  0       0       0       services if that node fails
          may lose    0       0       0
          shared      f (po\x1b[31mwer\x0a::error::x)
@@ -275,9 +275,9 @@
 
          - If a fails ---------------------------------------------------------------------------------------------------------
          would stop: nothing
-
+         pauses:     2 s
          - Nothing real is touched. -------------------------------------------------------------------------------------------
-         arrows choose   K kill a   Enter its shards   Tab next view   D shut it down   w worst failures   ? help   q quit
+         arrows choose   K kill a   Enter its shards   X isolate   Tab next view   D shut it down   w worst   ? help   q quit
 
 - name: check-names-like-commands
   why: allowed names, but no output is a command for GitHub or Azure
@@ -426,17 +426,17 @@
 
           ALL SERVICES UP   1 requirement is missed.
 
-                         >..a<   ..b    ##\x5berror]c  Quorum         If ::error::a fails
-         :\x3aadd-mask::s !  L      R      R           3 up, needs 2  -> no spare
-         would stop       0      0      0           services
-         may lose data    0      0      0
+                         >..a<..b ##\x5berror]c  Up Need  If ::error::a fails
+         :\x3aadd-mask::s !  L   R   R          3->2  2   -> no spare
+         would stop       0   0   0          services if that ::debug::level fails
+         may lose data    0   0   0
          L leader  R replica  ! weak spot
 
          - If ::error::a fails --------------------------------------------------------
          would stop: nothing
+         pauses:     2 s
          weak spot:  ::add-mask::s must survive any 2 ::debug::levels, but
                        '::add-mask::s' stops if ::error::a and ::error::b fail
-
 
 
 

@@ -1022,7 +1022,7 @@
         partly-known !
         spread !
         no-advice !
-        ─ If lake fails ────────────────────────── 4 more lines: press 3 for details ─
+        ─ If lake fails ──────────────────────────────── 4 more: press 3 for details ─
 
 - name: range-in-a-list-braces
   why: YAML itself rejects this in a list on one line.

@@ -933,7 +933,7 @@
           way out:  bring back a
                     or, if a never returns:
                     s15, s30, s45 and s60  force a quorum on b, if possible (can lose writes if a lagging member takes over)
-          assumes:  Raft for s1, s2, s3 and 57 more, since no 'system' is set
+          assumes:  Raft for s1, s2, s3, s4, s5, s6, s7, s8, s9, s10, s11, s12, s13, s14, s15, s16, s17, s18, s19, s20, s21, s22, s23, s24, s25, s26, s27, s28, s29, s30, s31, s32, s33, s34, s35, s36, s37, s38, s39, s40, s41, s42, s43, s44, s45, s46, s47, s48, s49, s50, s51, s52, s53, s54, s55, s56, s57, s58, s59 and s60, since no 'system' is set
                     set 'system' to what it runs, or to stateless for an app
           more:     'faultline revive' has the recovery plan and its precautions
     - run: whatif --verbose input.yaml kill b
@@ -1003,17 +1003,19 @@
           s58      2 up, needs 2  no spare  safe  0    2 s
           s59      2 up, needs 2  no spare  safe  0    2 s
 
-          why:      s15, s30, s45 and s60       only 1 of the 2 replicas needed to read or write is available
-                    s1, s2, s3, s4 and 52 more  2 of 3 replicas are up
-                                                losing one more can cause an outage
+          why:      s15, s30, s45 and s60  only 1 of the 2 replicas needed to read or write is available
+                    s1, s2, s3, s4, s5, s6, s7, s8, s9, s10, s11, s12, s13, s14, s16, s17, s18, s19, s20, s21, s22, s23, s24, s25, s26, s27, s28, s29, s31, s32, s33, s34, s35, s36, s37, s38, s39, s40, s41, s42, s43, s44, s46, s47, s48, s49, s50, s51, s52, s53, s54, s55, s56, s57, s58 and s59
+                                           2 of 3 replicas are up
+                                           losing one more can cause an outage
           way out:  bring back b
                     or, if b never returns:
                     s15, s30, s45 and s60  force a quorum on a, if possible (can lose writes if a lagging member takes over)
-          pauses:   s1, s2, s3, s4 and 52 more  2 s
-                                                detect 1 s + elect 1 s
+          pauses:   s1, s2, s3, s4, s5, s6, s7, s8, s9, s10, s11, s12, s13, s14, s16, s17, s18, s19, s20, s21, s22, s23, s24, s25, s26, s27, s28, s29, s31, s32, s33, s34, s35, s36, s37, s38, s39, s40, s41, s42, s43, s44, s46, s47, s48, s49, s50, s51, s52, s53, s54, s55, s56, s57, s58 and s59
+                      2 s
+                      detect 1 s + elect 1 s
           leaders:  56 are re-elected
                     c leads about 28 shards instead of 0
-          assumes:  Raft for s1, s2, s3 and 57 more, since no 'system' is set
+          assumes:  Raft for s1, s2, s3, s4, s5, s6, s7, s8, s9, s10, s11, s12, s13, s14, s15, s16, s17, s18, s19, s20, s21, s22, s23, s24, s25, s26, s27, s28, s29, s30, s31, s32, s33, s34, s35, s36, s37, s38, s39, s40, s41, s42, s43, s44, s45, s46, s47, s48, s49, s50, s51, s52, s53, s54, s55, s56, s57, s58, s59 and s60, since no 'system' is set
                     set 'system' to what it runs, or to stateless for an app
           terms:    pauses are estimates from the products' timers
           more:     'faultline revive' has the recovery plan and its precautions
