@@ -460,8 +460,8 @@ void state_why(const struct state *s, uint32_t shard, struct shard_why *ret);
 /* The same, but allocates `replicas`. Release the result with shard_why_release(). */
 struct shard_why state_explain_shard(const struct state *s, uint32_t shard);
 /*
- * The same, for a text that says why a shard has stopped. If no side of a partition has the numbers
- * for a write, it explains the side that comes closest, instead of the one that reads best.
+ * The same, for a text that says why a shard has stopped. If no side of a partition accepts writes,
+ * it explains the side that comes closest to a quorum, instead of the one that reads best.
  */
 struct shard_why state_explain_closest_side(const struct state *s, uint32_t shard);
 /* Returns the place of the backup that a restore uses, or NO_DOMAIN. Needs `replicas`. */
