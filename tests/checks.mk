@@ -84,8 +84,8 @@ schema: $(PROGRAM)
 packaging: $(PROGRAM)
 	$(LIVE) $(call needs_linux,packaging) \
 		B=$(B) NOTUI=$(NOTUI) PLAY='$(PLAY)' $(TALLY) run packaging bash tests/tools/check-packaging $(PROGRAM)
-page-test: screens $(B)/tests/unit/web/share/test_share ## compare pages of `faultline share` with the terminal, ROUNDS=1 times each
-	@$(RUN_UNITS) $(B)/tests/unit/web/share/test_share
+page-test: screens $(B)/tests/unit/cmd/share/test_share ## compare pages of `faultline share` with the terminal, ROUNDS=1 times each
+	@$(RUN_UNITS) $(B)/tests/unit/cmd/share/test_share
 	@tests/run --program $(PROGRAM) tests/cli/share.yaml options-share
 screens: $(PROGRAM)
 	@$(call needs,[ -n '$(PAGE)' ],page-test,this build has no page: run make page) \

@@ -13,8 +13,8 @@
 #ifndef ADVICE_ADVISER_H
 #define ADVICE_ADVISER_H
 
+#include "advice/moves/suggest.h"
 #include "analysis/batches/batches.h"
-#include "analysis/suggest/suggest.h"
 #include "model/changed_model.h"
 
 /* The note of a fix that `diff` refuses. */

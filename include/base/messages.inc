@@ -15,7 +15,7 @@ MESSAGE(MSG_RANGE_FORM, "write a range as '(a..b)' with two whole numbers")
 MESSAGE(MSG_RANGE_REVERSED, "the first number of a range can't be larger than the last")
 MESSAGE(MSG_RANGE_TOO_LARGE, "this range expands to too many names")
 
-/* ---- check/run, check/settings and kubernetes/run ---- */
+/* ---- pipeline, input/settings and pipeline/manifests ---- */
 
 MESSAGE(MSG_FILE_EMPTY, "the file is empty")
 MESSAGE(MSG_OVERLAY_NOT_BUILT, "'%s' is not built")
@@ -527,7 +527,7 @@ MESSAGE(MSG_POSTGRES_HIDDEN, "{file} doesn't show whether commits wait for {mach
 MESSAGE(MSG_RABBITMQ_MISSING, "no output has the queues of the virtual host '{detail}'")
 MESSAGE(MSG_RABBITMQ_OTHERS, "no output shows which virtual hosts there are besides '{detail}'")
 
-/* ---- import/placement ---- */
+/* ---- input/exports ---- */
 
 MESSAGE(MSG_ONLY_SETTINGS, "the file has only settings")
 MESSAGE(MSG_ONLY_MACHINES,

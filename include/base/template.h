@@ -10,7 +10,7 @@
  * For example: "only {have} of its replicas [is|are] up". Brackets without a bar are plain text,
  * and so are percent signs if there are no arguments. Values are never read as templates.
  *
- * Each kind of text brings its own slots: output/words/phrases.h for names and times,
+ * Each kind of text brings its own slots: words/phrases.h for names and times,
  * analysis/reasons/reasons.inc for reasons, and import/inventory/unknowns.h for gaps in exports.
  */
 #ifndef BASE_TEMPLATE_H

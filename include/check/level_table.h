@@ -19,7 +19,7 @@
 #include "analysis/survive/level_harm.h"
 #include "analysis/survive/separate_failures.h"
 #include "check/requirement_results.h"
-#include "output/document/document.h"
+#include "words/document/document.h"
 
 enum { MAX_LEVEL_COLUMNS = MAX_DOCUMENT_COLUMNS - 1 };
 

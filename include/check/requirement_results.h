@@ -23,7 +23,7 @@ enum requirement_status {
 struct requirement_result {
 	uint32_t service;
 	/*
-	 * the requirement's number within the service, as in output/words/requirement_words.h. Load
+	 * the requirement's number within the service, as in words/requirement_words.h. Load
 	 * requirements follow, and `may_lose` is the last
 	 */
 	uint32_t item;

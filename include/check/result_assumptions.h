@@ -3,7 +3,7 @@
 #define CHECK_RESULT_ASSUMPTIONS_H
 
 #include "check/requirement_results.h"
-#include "output/words/assumption_words.h"
+#include "words/assumption_words.h"
 
 /* A checked file. */
 struct assuming_check {

@@ -1,6 +1,6 @@
 /*
  * health - the one scale that people see: how bad the flags of a shard or a service are.
- * output/words/vocabulary.h has the word for each health level.
+ * words/vocabulary.h has the word for each health level.
  */
 #ifndef ENGINE_HEALTH_H
 #define ENGINE_HEALTH_H

@@ -3,7 +3,7 @@
  * and what is lost if the failed domains never return.
  *
  * A shard can have both: a failover has lost 1 s of writes, and then only a backup is left.
- * output/words/vocabulary.h has the words that every command and view uses for this.
+ * words/vocabulary.h has the words that every command and view uses for this.
  */
 #ifndef ENGINE_MISSING_DATA_H
 #define ENGINE_MISSING_DATA_H

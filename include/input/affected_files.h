@@ -2,8 +2,8 @@
 #ifndef INPUT_AFFECTED_FILES_H
 #define INPUT_AFFECTED_FILES_H
 
-#include "check/settings/repository_settings.h"
 #include "input/request.h"
+#include "input/settings/repository_settings.h"
 
 /* What else decides whether a change affects a file. */
 struct affected_options {

@@ -5,7 +5,7 @@
 #include <stdio.h>
 
 #include "analysis/analysis.h"
-#include "import/placement/imported.h"
+#include "input/exports/imported.h"
 #include "input/read_files.h"
 #include "io/long_task.h"
 #include "model/scenario.h"

@@ -7,7 +7,7 @@
 #ifndef INPUT_MANIFEST_NODES_H
 #define INPUT_MANIFEST_NODES_H
 
-#include "import/placement/imported.h"
+#include "input/exports/imported.h"
 #include "input/read_files.h"
 #include "kubernetes/manifests.h"
 

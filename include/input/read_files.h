@@ -4,8 +4,8 @@
 #ifndef INPUT_READ_FILES_H
 #define INPUT_READ_FILES_H
 
-#include "import/placement/from_exports.h"
-#include "import/placement/imported.h"
+#include "input/exports/from_exports.h"
+#include "input/exports/imported.h"
 #include "input/request.h"
 #include "loader/loader.h"
 

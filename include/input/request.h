@@ -16,10 +16,10 @@
 #ifndef INPUT_REQUEST_H
 #define INPUT_REQUEST_H
 
-#include "import/placement/export_options.h"
+#include "input/exports/export_options.h"
+#include "input/poll/live_input.h"
+#include "input/streams/output_options.h"
 #include "io/option_values.h"
-#include "live/poll/live_input.h"
-#include "output/streams/output_options.h"
 
 /* The options that change the model, or the state in which a command starts. */
 struct input_options {

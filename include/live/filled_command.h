@@ -2,7 +2,7 @@
  * filled_command - builds the command lines that read a running cluster
  *
  * faultline reaches a cluster only through the product's own tools. This directory decides what to
- * run, and live/poll runs it. A struct command_form is a template from import/readers/KIND.yaml,
+ * run, and input/poll runs it. A struct command_form is a template from import/readers/KIND.yaml,
  * and struct connection_arguments has the user's addresses, values and options for it. The
  * resulting argument lists go into a struct polled_command (polled_command.h).
  *

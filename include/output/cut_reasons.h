@@ -3,7 +3,7 @@
 #define OUTPUT_CUT_REASONS_H
 
 #include "analysis/survive/survive.h"
-#include "output/document/document.h"
+#include "words/document/document.h"
 
 /* What a set breaks. */
 struct cut_subject {

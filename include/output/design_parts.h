@@ -7,7 +7,7 @@
 #define OUTPUT_DESIGN_PARTS_H
 
 #include "analysis/survive/survive.h"
-#include "output/document/document.h"
+#include "words/document/document.h"
 
 enum { SERVICES_IN_TABLE = 30, NAMES_IN_LINE = 4 };
 typedef VEC(uint32_t) named_ids; /* numbers of services to name in a line */

@@ -1,5 +1,5 @@
 /*
- * print_document - prints a document of output/document/document.h, as text or as members of a JSON
+ * print_document - prints a document of words/document/document.h, as text or as members of a JSON
  * object.
  */
 #ifndef OUTPUT_PRINT_DOCUMENT_H
@@ -7,8 +7,8 @@
 
 #include <stdio.h>
 
-#include "output/document/document.h"
 #include "output/json.h"
+#include "words/document/document.h"
 
 /* What the output can show. */
 struct text_look {

@@ -3,7 +3,7 @@
 #define OUTPUT_WRITE_PATH_H
 
 #include "analysis/latency/latency.h"
-#include "output/document/document.h"
+#include "words/document/document.h"
 
 /* A write to a shard. `model` has the members at the time of the write. */
 struct timed_write {

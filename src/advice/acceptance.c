@@ -2,7 +2,7 @@
 #include "advice/adviser_p.h"
 
 #include "analysis/survive/manual_recovery.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 #include "model/objectives.h"
 
 static int by_setting(const void *a, const void *b)

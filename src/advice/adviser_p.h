@@ -13,6 +13,7 @@
 #ifndef ADVICE_ADVISER_P_H
 #define ADVICE_ADVISER_P_H
 
+#include "advice/moves/suggest.h"
 #include "advice/regressions_p.h"
 #include "analysis/apart.h"
 #include "analysis/can/maintenance.h"
@@ -20,7 +21,6 @@
 #include "analysis/fault.h"
 #include "analysis/known_results.h"
 #include "analysis/latency/latency.h"
-#include "analysis/suggest/suggest.h"
 #include "model/advice.h"
 #include "model/changed_model.h"
 

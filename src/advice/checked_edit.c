@@ -1,7 +1,7 @@
 /* checked_edit - makes a change in a copy of the placement, for `check` and `diff` to judge */
 #include "advice/edit_plan_p.h"
 
-#include "analysis/diff/diff.h"
+#include "diff/diff.h"
 
 static void make_change(struct checked_edit *c, const struct model *m,
                         const struct model_change *change)

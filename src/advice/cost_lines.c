@@ -5,8 +5,8 @@
 #include "analysis/survive/survive.h"
 #include "base/extent.h"
 #include "model/implied.h"
-#include "output/words/name_words.h"
-#include "output/words/phrases.h"
+#include "words/name_words.h"
+#include "words/phrases.h"
 
 enum { PLACES_NAMED = 4, SERVICES_NAMED = 4 };
 #define NEW_MACHINE (NO_PLACE - 1) /* as the place of a regression */

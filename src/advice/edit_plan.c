@@ -10,7 +10,7 @@
 #include "analysis/survive/uncovered.h"
 #include "analysis/whatif/lookahead.h"
 #include "check/missed_requirements.h"
-#include "output/words/advice_words.h"
+#include "words/advice_words.h"
 
 #define PLAN_ALLOWANCE (8 * THOROUGH_ALLOWANCE) /* in a small file */
 

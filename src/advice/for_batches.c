@@ -2,7 +2,7 @@
 #include "advice/adviser_p.h"
 
 #include "advice/adviser.h"
-#include "output/words/name_words.h"
+#include "words/name_words.h"
 
 enum { MAX_ASKED_DOMAINS = 50 };
 

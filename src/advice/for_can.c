@@ -2,8 +2,8 @@
 #include "advice/plan_p.h"
 
 #include "advice/adviser.h"
-#include "output/words/phrases.h"
-#include "output/words/unknown_words.h"
+#include "words/phrases.h"
+#include "words/unknown_words.h"
 
 /* ---- the reasons for a no, as problems ---- */
 

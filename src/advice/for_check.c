@@ -3,7 +3,7 @@
 
 #include "advice/adviser.h"
 #include "check/missed_requirements.h"
-#include "output/words/advice_words.h"
+#include "words/advice_words.h"
 
 /* What the advice for a problem is, and where the edits of each of its shards begin. */
 struct advised_problem {

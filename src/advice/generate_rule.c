@@ -6,7 +6,7 @@
 #include "advice/adviser_p.h"
 
 #include "model/names.h"
-#include "output/words/name_words.h"
+#include "words/name_words.h"
 
 struct new_rule {
 	const struct model *m;

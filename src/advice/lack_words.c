@@ -4,7 +4,7 @@
 #include "model/level_names.h"
 #include "model/shard.h"
 #include "model/supplies.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 /* Returns what a service calls a quorum in its own cluster that can't lose a member, or NULL. */
 static const char *find_small_quorum(const struct model *m, const struct service *sv)

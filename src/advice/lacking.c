@@ -2,7 +2,7 @@
 #include "advice/adviser_p.h"
 
 #include "base/text.h"
-#include "output/words/advice_words.h"
+#include "words/advice_words.h"
 
 /* ---- domains for the service as it is, from the search of `suggest` ---- */
 

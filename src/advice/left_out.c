@@ -3,9 +3,9 @@
 
 #include "check/missed_requirements.h"
 #include "model/names.h"
-#include "output/words/advice_words.h"
-#include "output/words/name_words.h"
-#include "output/words/phrases.h"
+#include "words/advice_words.h"
+#include "words/name_words.h"
+#include "words/phrases.h"
 
 enum { STEPS_NAMED = 3 };
 

@@ -7,7 +7,7 @@
 #include "model/delays.h"
 #include "model/offers.h"
 #include "model/shard.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 /* A shard whose leader leaves. The indexes are those of its new members. */
 struct succession {

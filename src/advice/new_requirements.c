@@ -3,8 +3,8 @@
 
 #include "base/prose.h"
 #include "base/shell_words.h"
-#include "output/words/name_words.h"
-#include "output/words/phrases.h"
+#include "words/name_words.h"
+#include "words/phrases.h"
 
 enum { INHERITORS_NAMED = 3 };
 

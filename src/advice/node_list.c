@@ -8,7 +8,7 @@
 
 #include "base/bisect.h"
 #include "model/names.h"
-#include "output/words/name_words.h"
+#include "words/name_words.h"
 
 bool draft_replica_list(const struct model *m, uint32_t service, const place_list *places,
                         struct advice_draft *ret)

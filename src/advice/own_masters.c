@@ -6,7 +6,7 @@
 #include "advice/adviser_p.h"
 
 #include "model/names.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 static const struct service *find_masters(const struct model *m, const struct service *sv)
 {

@@ -9,7 +9,7 @@
 #include "model/level_names.h"
 #include "model/names.h"
 #include "model/short_branches.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 /* ---- where replicas can go ---- */
 

@@ -10,7 +10,7 @@
 #ifndef ADVICE_REGRESSIONS_P_H
 #define ADVICE_REGRESSIONS_P_H
 
-#include "analysis/diff/diff_result.h"
+#include "diff/diff_result.h"
 #include "model/edits.h"
 
 enum regression_kind {

@@ -1,7 +1,7 @@
 /* slower_writes - finds writes that take much longer after an edit, always or after a failure */
+#include "advice/moves/suggest.h"
 #include "advice/regressions_p.h"
 #include "analysis/latency/latency.h"
-#include "analysis/suggest/suggest.h"
 #include "engine/sweep.h"
 
 /* The longest for any shard. */

@@ -6,8 +6,8 @@
 #include "advice/adviser_p.h"
 
 #include "analysis/spread.h"
-#include "output/words/phrases.h"
-#include "output/words/requirement_words.h"
+#include "words/phrases.h"
+#include "words/requirement_words.h"
 
 typedef VEC(struct spread_requirement) spread_rules;
 

@@ -3,7 +3,7 @@
 
 #include "model/delays.h"
 #include "model/unknowns.h"
-#include "output/words/name_words.h"
+#include "words/name_words.h"
 
 enum { MAX_MEMBERS_WITH_LAG = 8 };
 

@@ -5,7 +5,7 @@
 #include "advice/adviser_p.h"
 
 #include "model/level_names.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 struct advice_note note_about(struct adviser *adviser, uint32_t service,
                               const struct advice_note *note)

@@ -4,7 +4,7 @@
 #include "analysis/apart.h"
 #include "analysis/spread.h"
 #include "check/check_p.h"
-#include "output/words/requirement_words.h"
+#include "words/requirement_words.h"
 
 void close_replicas_release(struct close_replicas *r)
 {

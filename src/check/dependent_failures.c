@@ -1,7 +1,7 @@
 /* dependent_failures - checks a limit of a service with the failures that its dependents require */
 #include "analysis/survive/needs.h"
 #include "check/check_p.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 /* Returns [nservices], to be freed: the services that need this one, directly or not. */
 static bool *find_dependents_of_service(const struct check *c)

@@ -1,7 +1,7 @@
 /* failure_text - describes the failures in a finding */
 
 #include "check/check_p.h"
-#include "output/words/name_words.h"
+#include "words/name_words.h"
 
 #define PLACES_NAMED 4
 

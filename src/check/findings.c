@@ -6,9 +6,9 @@
 #include "base/work_limit.h"
 #include "check/check_p.h"
 #include "model/names.h"
-#include "output/words/name_words.h"
-#include "output/words/phrases.h"
-#include "output/words/unit_words.h"
+#include "words/name_words.h"
+#include "words/phrases.h"
+#include "words/unit_words.h"
 #include "base/text.h"
 
 #define EXAMPLES 5

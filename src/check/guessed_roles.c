@@ -1,7 +1,7 @@
 /* guessed_roles - says in a finding that its failure depends on roles which a table leaves open */
 #include "check/check_p.h"
 #include "model/unknowns.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 static bool fails_in(const struct model *m, const struct finding_text *w, domain_id d)
 {

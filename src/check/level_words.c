@@ -1,7 +1,7 @@
 /* level_words - the words and marks in the table of services against levels */
 #include "check/level_table.h"
-#include "output/words/vocabulary.h"
-#include "output/words/outcome_text.h"
+#include "words/vocabulary.h"
+#include "words/outcome_text.h"
 
 static void add_phrase(struct level_phrases *phrases, const char *text, place_id place)
 {

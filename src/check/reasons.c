@@ -1,7 +1,7 @@
 /* reasons - says in one line why the failures of a finding stop a shard or lose its data */
 #include "check/check_p.h"
-#include "output/words/reason_words.h"
-#include "output/words/vocabulary.h"
+#include "words/reason_words.h"
+#include "words/vocabulary.h"
 
 const char *loss_words(const struct check *c, struct missing_data missing)
 {

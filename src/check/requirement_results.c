@@ -2,9 +2,9 @@
 #include "check/requirement_results.h"
 
 #include "check/check_p.h"
-#include "output/words/load_words.h"
-#include "output/words/phrases.h"
-#include "output/words/requirement_words.h"
+#include "words/load_words.h"
+#include "words/phrases.h"
+#include "words/requirement_words.h"
 #include "model/objectives.h"
 #include "base/table.h"
 

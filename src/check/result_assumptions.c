@@ -9,8 +9,8 @@
 #include "check/check_p.h"
 #include "check/result_findings.h"
 #include "model/names.h"
-#include "output/words/phrases.h"
-#include "output/words/topology_assumptions.h"
+#include "words/phrases.h"
+#include "words/topology_assumptions.h"
 
 struct assumption_search {
 	const struct assuming_check *check;

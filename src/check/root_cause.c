@@ -8,8 +8,8 @@
 #include "analysis/unknowns/fixed_votes.h"
 #include "check/check_p.h"
 #include "engine/sweep.h"
-#include "output/words/name_words.h"
-#include "output/words/phrases.h"
+#include "words/name_words.h"
+#include "words/phrases.h"
 
 enum { MAX_EXPLAINED_CAUSES = 8 };
 

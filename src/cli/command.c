@@ -1,9 +1,9 @@
 /* command - the description of a command, and the options and checks that commands share */
-#include "cli/command_p.h"
+#include "cli/command.h"
 
 #include <string.h>
 
-#include "cli/options_p.h"
+#include "cli/options.h"
 #include "input/file_arguments.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"

@@ -1,5 +1,5 @@
 /* level_and_service_options - finds what --level, --levels and --service name in a model */
-#include "cli/level_and_service_options_p.h"
+#include "cli/level_and_service_options.h"
 
 #include <string.h>
 

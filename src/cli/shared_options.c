@@ -1,5 +1,5 @@
 /* shared_options - the choices of options that several commands have */
-#include "cli/shared_options_p.h"
+#include "cli/shared_options.h"
 
 const struct option_row no_options[] = {OPTIONS_END};
 const char *const format_words[] = {"text", "json", NULL};

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "exercises/submission_p.h"
-#include "output/words/requirement_words.h"
+#include "words/requirement_words.h"
 
 static bool has_own_key(const struct yaml_node *mapping, const char *key)
 {

@@ -1,8 +1,8 @@
 /* criteria - the list of requirements by which a submission is graded. */
 #include "exercises/assignment.h"
 
-#include "output/words/phrases.h"
-#include "output/words/requirement_words.h"
+#include "words/phrases.h"
+#include "words/requirement_words.h"
 
 const struct exercise_service *assignment_service(const struct model *m, uint32_t service)
 {

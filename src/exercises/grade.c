@@ -10,9 +10,9 @@
 #include "exercises/submission_p.h"
 #include "model/names.h"
 #include "model/unknowns.h"
-#include "output/words/phrases.h"
-#include "output/words/requirement_words.h"
-#include "output/words/why_words.h"
+#include "words/phrases.h"
+#include "words/requirement_words.h"
+#include "words/why_words.h"
 
 enum {
 	MAX_SUBMISSION_ERRORS = 10,

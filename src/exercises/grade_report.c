@@ -5,7 +5,7 @@
 #include "base/text.h"
 #include "exercises/submission_p.h"
 #include "output/columns.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 static const char *const result_names[GRADE_RESULTS] = {
 	[GRADE_PASSED] = "passed", [GRADE_FAILED] = "failed", [GRADE_INVALID] = "invalid",

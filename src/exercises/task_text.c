@@ -6,7 +6,7 @@
 #include "base/prose.h"
 #include "base/text.h"
 #include "exercises/submission_p.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 enum { TASK_WIDTH = 78 }; /* leaves room for the sign of a comment */
 

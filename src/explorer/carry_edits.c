@@ -2,7 +2,7 @@
 #include "explorer/carry_edits_p.h"
 
 #include "explorer/apply_edits_p.h"
-#include "output/words/edit_words.h"
+#include "words/edit_words.h"
 
 struct edit_carrier {
 	const struct model *was; /* the file as it was read or saved last */

@@ -30,7 +30,7 @@
 #include "loader/builtin_systems.h"
 #include "session/session_recorder.h"
 #include "sql/journal/saved_file.h"
-#include "sql/run/open_journal.h"
+#include "input/sql/open_journal.h"
 #include "term/plain_mode.h"
 #include "term/term.h"
 #include "ui/lesson_score.h"

@@ -11,11 +11,11 @@
 #include "explorer/save_edits_p.h"
 #include "model/names.h"
 #include "output/log/file_changes.h"
-#include "output/words/phrases.h"
 #include "session/old_replace.h"
 #include "session/session_recorder.h"
 #include "session/undone_branches.h"
 #include "sql/journal/saved_file.h"
+#include "words/phrases.h"
 
 static bool plan_saved_steps(struct explorer_model *w, const struct saved_session *e,
                              struct strbuf *why)

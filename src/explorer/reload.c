@@ -10,13 +10,13 @@
 #include "explorer/file_watch_p.h"
 #include "explorer/save_edits_p.h"
 #include "input/command_input.h"
+#include "input/poll/import_poller.h"
+#include "input/poll/known_members.h"
 #include "input/read_files.h"
 #include "io/exit_status.h"
-#include "live/poll/import_poller.h"
-#include "live/poll/known_members.h"
-#include "output/words/phrases.h"
 #include "session/session_recorder.h"
 #include "sql/journal/saved_file.h"
+#include "words/phrases.h"
 
 #define MAX_ERRORS 100 /* limit for errors to collect; only the first one is shown */
 

@@ -2,7 +2,7 @@
 #include "explorer/requirements_checker_p.h"
 
 #include "check/missed_requirements.h"
-#include "check/settings/suppressed_findings.h"
+#include "input/settings/suppressed_findings.h"
 #include "loader/rewrite/rewrite.h"
 
 static void find(void *with, struct engine *e, struct diag_list *ret)

@@ -21,7 +21,7 @@
 #include "model/names.h"
 #include "output/suggest/patch.h"
 #include "output/suggest/reassignment.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 /* All that saving would write. */
 struct pending_save {

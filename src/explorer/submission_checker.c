@@ -6,14 +6,14 @@
 #include "base/path.h"
 #include "base/text.h"
 #include "exercises/grade.h"
-#include "exercises/run/exercises.h"
 #include "explorer/requirements_checker_p.h"
+#include "input/exercises.h"
 #include "input/lessons.h"
 #include "loader/builtin_systems.h"
 #include "loader/loader.h"
 #include "model/names.h"
-#include "output/words/requirement_words.h"
 #include "sql/journal/saved_file.h"
+#include "words/requirement_words.h"
 
 #define GRADE_CODE "FL043"
 #define MAX_TASK_LINES 500

@@ -7,11 +7,12 @@
 
 #include "analysis/unknowns/taken_machines.h"
 #include "base/did_you_mean.h"
-#include "import/placement/imported.h"
+#include "input/exports/imported.h"
 #include "input/file_arguments.h"
 #include "input/read_files.h"
 #include "input/root_files.h"
 #include "input/stoppable_pods_p.h"
+#include "input/streams/findings_output.h"
 #include "io/environment.h"
 #include "io/error_messages.h"
 #include "io/long_task.h"
@@ -21,7 +22,6 @@
 #include "output/check/diagnostics.h"
 #include "output/export_status.h"
 #include "output/format.h"
-#include "output/streams/findings_output.h"
 
 /* ---- loading files ---- */
 

@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "base/shell_words.h"
-#include "check/settings/repository_settings.h"
 #include "input/hook_config.h"
+#include "input/settings/repository_settings.h"
 #include "io/environment.h"
 #include "io/error_messages.h"
 #include "output/print_document.h"

@@ -6,10 +6,10 @@
 #include <unistd.h>
 
 #include "base/path.h"
-#include "check/settings/repository_settings.h"
-#include "import/placement/from_manifests.h"
-#include "import/placement/imported.h"
+#include "input/exports/from_manifests.h"
+#include "input/exports/imported.h"
 #include "input/read_files.h"
+#include "input/settings/repository_settings.h"
 #include "io/environment.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"

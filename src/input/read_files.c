@@ -6,16 +6,16 @@
 #include <string.h>
 
 #include "base/shell_words.h"
-#include "import/placement/from_exports.h"
-#include "import/placement/imported.h"
 #include "import/setting_output.h"
+#include "input/exports/from_exports.h"
+#include "input/exports/imported.h"
 #include "input/manifest_nodes.h"
+#include "input/poll/known_members.h"
 #include "io/error_messages.h"
 #include "io/exit_status.h"
 #include "io/input_file.h"
 #include "io/output_file.h"
 #include "kubernetes/manifests.h"
-#include "live/poll/known_members.h"
 #include "model/machine_names.h"
 #include "model/model.h"
 

@@ -13,7 +13,7 @@
 #include "loader/load_quietly.h"
 #include "loader/loader.h"
 #include "model/model.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 enum { ROOTS_NAMED = 3 };
 

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "check/settings/repository_settings.h"
+#include "input/settings/repository_settings.h"
 #include "model/model.h"
 #include "model/unknowns.h"
 

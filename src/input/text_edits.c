@@ -5,7 +5,7 @@
 #include "base/table.h"
 #include "base/text.h"
 #include "model/names.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 #include "yaml/tree.h"
 
 #define MAX_EDITED_BYTES ((size_t)1 << 20) /* a tree takes about 30 times as much */

@@ -4,8 +4,8 @@
 #include "base/shell_words.h"
 #include "model/service.h"
 #include "model/shard.h"
-#include "output/words/advice_words.h"
-#include "output/words/fix_instructions.h"
+#include "words/advice_words.h"
+#include "words/fix_instructions.h"
 
 static const char *verb_of_edit(const struct replica_edit *edit)
 {

@@ -7,7 +7,7 @@
 #include "base/text.h"
 #include "model/names.h"
 #include "output/columns.h"
-#include "output/output_p.h"
+#include "output/output.h"
 
 /* ---- values ---- */
 

@@ -1,7 +1,7 @@
 /* common_parts - lists of domains and the note about an early stop, as all reports write them */
-#include "output/output_p.h"
+#include "output/output.h"
 
-#include "output/words/name_words.h"
+#include "words/name_words.h"
 
 void json_places(struct json *j, const char *key, const struct model *m, const place_id *places,
                  uint32_t n)

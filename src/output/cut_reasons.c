@@ -4,9 +4,9 @@
 #include "analysis/whatif/lookahead.h"
 #include "output/cut_reasons.h"
 #include "output/design_parts.h"
-#include "output/words/phrases.h"
-#include "output/words/reason_words.h"
-#include "output/words/vocabulary.h"
+#include "words/phrases.h"
+#include "words/reason_words.h"
+#include "words/vocabulary.h"
 
 void add_cut_members(struct strbuf *sb, const struct model *m, const struct cut_set *set)
 {

@@ -4,8 +4,8 @@
 
 #include "model/shown_services.h"
 #include "output/design_parts.h"
-#include "output/words/outcome_text.h"
-#include "output/words/why_words.h"
+#include "words/outcome_text.h"
+#include "words/why_words.h"
 
 const char *design_service_name(struct document *doc, uint32_t service)
 {

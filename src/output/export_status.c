@@ -7,9 +7,9 @@
 #include "model/actions.h"
 #include "model/unknowns.h"
 #include "output/export_status.h"
-#include "output/output_p.h"
-#include "output/words/outage_words.h"
-#include "output/words/phrases.h"
+#include "output/output.h"
+#include "words/outage_words.h"
+#include "words/phrases.h"
 
 /* ---- computing ---- */
 

@@ -4,7 +4,7 @@
 
 #include "base/text.h"
 #include "output/explain/about.h"
-#include "output/output_p.h"
+#include "output/output.h"
 
 /* ---- paragraphs ---- */
 

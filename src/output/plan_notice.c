@@ -2,7 +2,7 @@
 #include "output/plan_notice.h"
 
 #include "model/unknowns.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 bool plan_notice_print(FILE *out, const struct model *m)
 {

@@ -1,8 +1,8 @@
 /* print_document - prints a document as text or JSON */
 #include "output/print_document.h"
 
-#include "output/output_p.h"
-#include "output/words/unknown_lines.h"
+#include "output/output.h"
+#include "words/unknown_lines.h"
 
 /* ---- text ---- */
 

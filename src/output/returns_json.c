@@ -1,7 +1,7 @@
-/* returns_json - what an operator has to do when members are back: see returns_json_p.h */
-#include "output/returns_json_p.h"
+/* returns_json - what an operator has to do when members are back: see returns_json.h */
+#include "output/returns_json.h"
 
-#include "output/words/outcome_text.h"
+#include "words/outcome_text.h"
 
 void json_completions(struct json *j, const struct model *m, const place_id *places, uint32_t n)
 {

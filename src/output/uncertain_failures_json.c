@@ -1,7 +1,7 @@
 /* uncertain_failures_json - the failures whose result depends on an unknown, as JSON */
-#include "output/unknowns_json_p.h"
+#include "output/unknowns_json.h"
 
-#include "output/output_p.h"
+#include "output/output.h"
 
 void json_uncertain_failures(struct json *j, const struct uncertain_failures *found)
 {

@@ -2,8 +2,8 @@
  * unknown_placements - names the services that have no result, because the file doesn't say where
  * each copy is
  */
-#include "output/document/document.h"
-#include "output/output_p.h"
+#include "output/output.h"
+#include "words/document/document.h"
 
 #define NAMES_SHOWN 5
 

@@ -1,12 +1,12 @@
 /* unknowns_json - the unknowns below an answer, as JSON */
-#include "output/unknowns_json_p.h"
+#include "output/unknowns_json.h"
 
 #include <string.h>
 
 #include "model/assumed_setting.h"
-#include "output/words/topology_assumptions.h"
-#include "output/words/unknown_lines.h"
-#include "output/words/unknown_words.h"
+#include "words/topology_assumptions.h"
+#include "words/unknown_lines.h"
+#include "words/unknown_words.h"
 
 static const char *service_name(const struct model *m, const struct unknown *u)
 {

@@ -7,7 +7,7 @@
 
 #include <stdio.h>
 
-#include "output/document/table_rows.h"
+#include "words/document/table_rows.h"
 
 /* Set the first four members, and zero the rest. */
 struct wide_table {

@@ -1,8 +1,8 @@
 /* hand_over - continues in a new ui after an edit or a reload. */
-#include "output/words/edit_words.h"
 #include "ui/ui_p.h"
 #include "ui/view/edit/edit_p.h"
 #include "ui/view/view_p.h"
+#include "words/edit_words.h"
 
 /* Shows the same panel, and marks what has the same names as before. */
 static void restore_focus(struct ui *ui, const struct ui *before)

@@ -4,11 +4,11 @@
 #include "base/ascii.h"
 #include "base/text.h"
 #include "model/labels.h"
-#include "output/words/name_words.h"
 #include "ui/core/ui_actions_p.h"
 #include "ui/ui_p.h"
 #include "ui/view/edit/edit_p.h"
 #include "ui/view/view_p.h"
+#include "words/name_words.h"
 
 /* ---- which keys ---- */
 

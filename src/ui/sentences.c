@@ -6,12 +6,12 @@
 #include "base/text.h"
 #include "model/labels.h"
 #include "model/unknowns.h"
-#include "output/words/damage_words.h"
-#include "output/words/name_words.h"
-#include "output/words/phrases.h"
-#include "output/words/state_words.h"
-#include "output/words/vocabulary.h"
 #include "ui/view/edit/edit_p.h"
+#include "words/damage_words.h"
+#include "words/name_words.h"
+#include "words/phrases.h"
+#include "words/state_words.h"
+#include "words/vocabulary.h"
 
 enum { MAX_NAMED_CAUSES = 3, GAP = 2, LOST_TO_WRAPPING = 12 };
 enum { WRAPPING_H = 12 }; /* a shorter screen has no row to spare for the headline */

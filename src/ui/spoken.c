@@ -6,12 +6,12 @@
 
 #include "base/ascii.h"
 #include "base/text.h"
-#include "output/words/name_words.h"
-#include "output/words/state_words.h"
 #include "ui/ui_p.h"
 #include "ui/view/damage_p.h"
 #include "ui/view/edit/edit_p.h"
 #include "ui/view/view_p.h"
+#include "words/name_words.h"
+#include "words/state_words.h"
 
 enum { SPOKEN_W = 200 }; /* width of a view that is read row by row */
 

@@ -5,8 +5,8 @@
 #include "analysis/unknowns/taken_machines.h"
 #include "model/scenario.h"
 #include "output/log/log_report.h"
-#include "output/words/load_words.h"
 #include "ui/view/view_p.h"
+#include "words/load_words.h"
 
 /* Adds a command with the placement: "faultline whatif cluster.yaml". */
 static void add_command(struct strbuf *sb, const struct ui *ui, const char *name)

@@ -5,9 +5,9 @@
 
 #include "base/prose.h"
 #include "base/text.h"
-#include "output/words/edit_words.h"
 #include "ui/view/edit/edit_p.h"
 #include "ui/view/view_p.h"
+#include "words/edit_words.h"
 
 /* ---- the message ---- */
 

@@ -1,11 +1,9 @@
 # The page of `faultline share` and the playground. Both contain the explorer, compiled for WebAssembly.
 
 # The directories of src in both pages, and the ones that the playground adds to read files
-PAGE_DIRS := base model engine analysis output/document output/words check advice ui web
-PLAY_DIRS := yaml systems loader import kubernetes
-# Their subdirectories that only the command line uses
-NATIVE_DIRS := check/diff check/run check/settings import/run kubernetes/kustomize kubernetes/run web/share
-browser_sources = $(filter-out $(call sources_in,$(NATIVE_DIRS)),$(filter $(call sources_in,$(1)),$(SOURCES)))
+PAGE_DIRS := base model engine analysis words check diff advice ui web
+PLAY_DIRS := yaml systems loader import kubernetes input/exports
+browser_sources = $(filter $(call sources_in,$(1)),$(SOURCES))
 # The output of commands that the explorer also shows
 PAGE_OUTPUT := columns.c batches/batches_text.c can/harm_words.c lesson/beat_words.c lesson/ledger_words.c \
 	lesson/question_words.c lesson/step_words.c log/log_report.c revive/plan_text.c revive/procedure_lines.c \
@@ -41,7 +39,7 @@ PAGE_SUM := $(shell { echo '$(PAGE_COMPILE) $(PAGE_LINK)'; \
 	xargs cksum $(PAGE_SOURCES) $(PAGE_PARTS) src/web/page/*.sh; } | cksum | tr ' ' -)
 PAGE = $(findstring $(PAGE_SUM),$(shell head -n 1 build/page/page.c 2>/dev/null))
 # `make page install` builds the page first.
-$(OBJECTS) $(B)/src/cli/main.o $(B)/PAGE: | $(filter page,$(MAKECMDGOALS))
+$(OBJECTS) $(B)/src/cmd/main.o $(B)/PAGE: | $(filter page,$(MAKECMDGOALS))
 
 build/page/page.c: build/page/page.html build/page/PAGE_SUM
 	$(Q)sh src/web/page/embed.sh $(PAGE_SUM) $< $@
@@ -83,7 +81,7 @@ build/page/characters.bin: $(B)/characters
 	$(Q)$< >$@
 
 # The checksum of the sources when the playground was built. `make install` leaves out an outdated one.
-PLAY_SUM = $(shell find include src topologies -type f -not -path 'src/cli/*' -not -path 'src/term/*' | \
+PLAY_SUM = $(shell find include src topologies -type f -not -path 'src/cli/*' -not -path 'src/cmd/*' -not -path 'src/term/*' | \
 	LC_ALL=C sort | xargs cksum | cksum)
 PLAY = $(if $(findstring $(PLAY_SUM),$(shell cat build/page/play.sum 2>/dev/null)),build/play.html)
 build/page/play.sum: build/play.html FORCE

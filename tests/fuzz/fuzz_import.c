@@ -6,7 +6,7 @@
 
 #include "base/mem.h"
 #include "import/exports.h"
-#include "import/placement/write_placement.h"
+#include "input/exports/write_placement.h"
 #include "loader/loader.h"
 #include "model/model.h"
 

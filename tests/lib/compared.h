@@ -2,7 +2,7 @@
 #ifndef TESTS_COMPARED_H
 #define TESTS_COMPARED_H
 
-#include "analysis/diff/diff_result.h"
+#include "diff/diff_result.h"
 
 struct compared_files {
 	struct compared_side {

@@ -2,4 +2,4 @@
 #include "lib/program.h"
 
 #define main faultline_main
-#include "cli/main.c"
+#include "cmd/main.c"

@@ -277,7 +277,7 @@ class OptionsCase(NamedTuple):
 
 
 def all_commands() -> list[str]:
-    with open(os.path.join(TESTS, "../src/cli/command_list.c"), encoding="utf-8") as file:
+    with open(os.path.join(TESTS, "../src/cmd/command_list.c"), encoding="utf-8") as file:
         return re.findall(r"\bDO\((\w+)\)", file.read().partition("#define COMMANDS(DO)")[2])
 
 

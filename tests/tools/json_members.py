@@ -1,5 +1,5 @@
 """
-The members of JSON output, from documents that the program writes, and from the keys in src/output.
+The members of JSON output, from documents that the program writes, and from the keys in its code.
 
 members(PROGRAM, COMMAND) yields the names of members that mean the same, and their types.
 """
@@ -21,28 +21,28 @@ from runner.command_test import CommandTest, arguments_of, run_step
 from runner.program import Skip
 from runner.suite import find_tests, sandbox
 
-# The files in src/output that write the JSON of each command. `now` is an object that several commands have.
+# The files in src that write the JSON of each command. `now` is an object that several commands have.
 WRITERS = {
-    "batches": "batches/batches_report.c returns_json.c",
-    "can": "can/can_json.c print_document.c returns_json.c",
-    "compare": "compare/compare_report.c",
-    "cuts": "cuts/cuts_report.c uncertain_failures_json.c",
-    "check": "check/check_json.c check/tolerances.c check/diagnostics.c",
-    "diff": "diff/diff_json.c common_parts.c",
-    "import": "../import/placement/write_placement.c",
-    "lesson": "../exercises/grade_report.c",
-    "latency": "latency/latency_report.c",
-    "log": "log/log_report.c",
-    "now": "export_status.c",
-    "odds": "odds/odds_report.c odds/loss_report.c common_parts.c",
-    "revive": "revive/revive_report.c",
-    "rules": "rules/rules_report.c",
-    "sql": "sql/sql_report.c",
-    "suggest": "suggest/suggest_report.c common_parts.c",
-    "traffic": "traffic/traffic_report.c common_parts.c",
-    "trend": "trend/trend_report.c",
-    "whatif": "whatif/whatif_json.c whatif/against.c",
-    "worst": "uncertain_failures_json.c worst/worst_report.c",
+    "batches": "cmd/batches/batches_report.c output/returns_json.c",
+    "can": "cmd/can/can_json.c output/print_document.c output/returns_json.c",
+    "compare": "cmd/compare/compare_report.c",
+    "cuts": "cmd/cuts/cuts_report.c output/uncertain_failures_json.c",
+    "check": "output/check/check_json.c output/check/tolerances.c output/check/diagnostics.c",
+    "diff": "cmd/diff/diff_json.c output/common_parts.c",
+    "import": "input/exports/write_placement.c",
+    "lesson": "exercises/grade_report.c",
+    "latency": "cmd/latency/latency_report.c",
+    "log": "output/log/log_report.c",
+    "now": "output/export_status.c",
+    "odds": "cmd/odds/odds_report.c cmd/odds/loss_report.c output/common_parts.c",
+    "revive": "cmd/revive/revive_report.c",
+    "rules": "output/rules/rules_report.c",
+    "sql": "output/sql/sql_report.c",
+    "suggest": "cmd/suggest/suggest_report.c output/common_parts.c",
+    "traffic": "cmd/traffic/traffic_report.c output/common_parts.c",
+    "trend": "cmd/trend/trend_report.c",
+    "whatif": "output/whatif/whatif_json.c output/whatif/against.c",
+    "worst": "output/uncertain_failures_json.c cmd/worst/worst_report.c",
 }
 
 # Commands whose documents are not in tests/cli, because they contain times, or because no case needed them.
@@ -197,7 +197,7 @@ def keys_in_code(command: str) -> Iterable[str]:
     """Returns the keys that the code can write for a command, also in cases that no example has."""
     keys: List[str] = []
     for name in WRITERS[command].split():
-        with open(root + "/src/output/" + name) as file:
+        with open(root + "/src/" + name) as file:
             text = file.read()
         for call in re.findall(r'\bjson_\w+\([^;"]*, ("[^;]*);', text):
             keys += re.findall(r'(?<![$\'\w])(\w+): ', call) or re.findall(r'^"(\w+)"', call)

@@ -4,7 +4,7 @@
  *	CLEANUP(reasons_release) struct reason_list reasons = {.why = &why};
  *
  *	reasons_for_outcome(&reasons);
- *	sb_add_reasons(sb, &reasons); (output/words/reason_words.h)
+ *	sb_add_reasons(sb, &reasons); (words/reason_words.h)
  *
  * Each reasons_for_*() function selects the reasons for one kind of output, from the engine's
  * explanation of a shard (struct shard_why). A struct reason is data, and reasons.inc has the text

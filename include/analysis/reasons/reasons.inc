@@ -1,7 +1,7 @@
 /*
  * reasons - each kind of reason, and its text as a template (base/template.h): REASON(kind, text).
  *
- * Slots such as {have} and {place} are members of struct reason; output/words/reason_words.c has
+ * Slots such as {have} and {place} are members of struct reason; words/reason_words.c has
  * all of them. {in place} and {votes there} bring their own blank or colon, and add nothing if the
  * reason has no place. A plural such as [is|are] follows the last {have}, {need}, {others} or
  * {places} before it, or else the member `have`.

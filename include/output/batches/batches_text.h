@@ -3,7 +3,7 @@
 #define OUTPUT_BATCHES_BATCHES_TEXT_H
 
 #include "analysis/batches/batches.h"
-#include "output/document/document.h"
+#include "words/document/document.h"
 
 struct batches_facts {
 	struct engine *engine;

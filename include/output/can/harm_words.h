@@ -3,7 +3,7 @@
 #define OUTPUT_CAN_HARM_WORDS_H
 
 #include "analysis/can/maintenance.h"
-#include "output/document/document.h"
+#include "words/document/document.h"
 
 /* The names of harms in JSON. */
 extern const char *const harm_keys[SHARD_HARMS];

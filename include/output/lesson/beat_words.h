@@ -3,7 +3,7 @@
 #define OUTPUT_LESSON_BEAT_WORDS_H
 
 #include "analysis/lesson/beats.h"
-#include "output/document/document.h"
+#include "words/document/document.h"
 
 struct beat_caption {
 	const char *name, *meaning;

@@ -3,7 +3,7 @@
 #define OUTPUT_LESSON_LEDGER_WORDS_H
 
 #include "analysis/lesson/ledger.h"
-#include "output/document/document.h"
+#include "words/document/document.h"
 
 /*
  * Adds the last write of the replica in a domain: "#12", "#13a", "#13ab" after a merge, or "".

@@ -4,7 +4,7 @@
 
 #include "analysis/lesson/expect.h"
 #include "analysis/revive/recovery_plan.h"
-#include "output/document/document.h"
+#include "words/document/document.h"
 
 /* All text is sanitized. */
 

@@ -4,7 +4,7 @@
 
 #include "advice/edit_plan.h"
 #include "model/fix_steps.h"
-#include "output/document/document.h"
+#include "words/document/document.h"
 
 /* Labels of the lines below a fix, besides those of its instructions. */
 #define PLAN_WHY "why"

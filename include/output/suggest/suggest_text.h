@@ -2,7 +2,7 @@
 #ifndef OUTPUT_SUGGEST_SUGGEST_TEXT_H
 #define OUTPUT_SUGGEST_SUGGEST_TEXT_H
 
-#include "analysis/suggest/suggest.h"
+#include "advice/moves/suggest.h"
 #include "base/shell_words.h"
 #include "output/suggest/numbered_steps.h"
 

@@ -5,9 +5,9 @@
 #ifndef OUTPUT_SUGGEST_SUGGEST_WORDS_H
 #define OUTPUT_SUGGEST_SUGGEST_WORDS_H
 
-#include "analysis/suggest/suggest.h"
+#include "advice/moves/suggest.h"
 #include "base/strbuf.h"
-#include "output/document/document.h"
+#include "words/document/document.h"
 
 /* The returned texts belong to the document. */
 

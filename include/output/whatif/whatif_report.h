@@ -3,7 +3,7 @@
  *
  * whatif_text() and whatif_json() take the steps themselves, so they change the caller's state. The
  * facts come from analysis/whatif/outcome_table.h, and the rows and lines from
- * output/words/outcome_text.h, which the explorer shares.
+ * words/outcome_text.h, which the explorer shares.
  */
 #ifndef OUTPUT_WHATIF_WHATIF_REPORT_H
 #define OUTPUT_WHATIF_WHATIF_REPORT_H
@@ -13,7 +13,7 @@
 #include "engine/state.h"
 #include "model/actions.h"
 #include "output/print_document.h"
-#include "output/words/outcome_text.h"
+#include "words/outcome_text.h"
 
 struct whatif_question {
 	const struct step *steps;

@@ -1,6 +1,6 @@
 /*
  * theme - symbols in UTF-8 and ASCII, and colors of the text styles. A state is never shown by
- * color alone. Its word is always shown, too (output/words/state_words.h).
+ * color alone. Its word is always shown, too (words/state_words.h).
  */
 #ifndef UI_WIDGET_THEME_H
 #define UI_WIDGET_THEME_H

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "engine/harm.h"
-#include "output/words/phrases.h"
-#include "output/words/recovery_words.h"
+#include "words/phrases.h"
+#include "words/recovery_words.h"
 
 void add_cost_notes(struct arena *arena, const struct model *m, struct recovery_loss own,
                     struct service_cost other, note_list *ret)

@@ -4,10 +4,10 @@
 #include "base/messages.h"
 #include "check/check_p.h"
 #include "model/names.h"
-#include "output/words/name_words.h"
-#include "output/words/phrases.h"
-#include "output/words/requirement_words.h"
-#include "output/words/unknown_words.h"
+#include "words/name_words.h"
+#include "words/phrases.h"
+#include "words/requirement_words.h"
+#include "words/unknown_words.h"
 
 #define MAX_NAMED 3 /* domains in a list */
 

@@ -9,8 +9,8 @@
 #include "model/copy_limits.h"
 #include "model/offers.h"
 #include "model/unknowns.h"
-#include "output/words/phrases.h"
-#include "output/words/unknown_words.h"
+#include "words/phrases.h"
+#include "words/unknown_words.h"
 
 static const char *const without_dependency[NEED_MODES] = {
 	[NEED_READ_ONLY] = "it only stops accepting writes",

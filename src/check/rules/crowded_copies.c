@@ -8,7 +8,7 @@
 #include "check/check_p.h"
 #include "model/level_names.h"
 #include "model/names.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 struct crowding { domain_id crowded, free; };
 

@@ -2,7 +2,7 @@
 #include "analysis/survive/cut_off_services.h"
 #include "base/messages.h"
 #include "check/check_p.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 static void report_cut_off(const struct check *c, const struct survive_requirement *requirement,
                            place_id network)

@@ -8,7 +8,7 @@
 #include "base/text.h"
 #include "check/check_p.h"
 #include "check/result_findings.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 /* Returns a hash of the service and the requirement of a finding, and of a shard or NULL. */
 static uint64_t hash_subject(const struct diag *d, const char *shard)

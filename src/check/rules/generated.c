@@ -6,7 +6,7 @@
 #include "base/table.h"
 #include "check/check_p.h"
 #include "model/names.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 #define MAX_LISTED 12u /* domains in the hint */
 

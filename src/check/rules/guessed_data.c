@@ -4,7 +4,7 @@
 #include "base/messages.h"
 #include "check/check_p.h"
 #include "model/service.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 /* Returns whether a service, or one that it needs while it runs, has data. */
 static bool reaches_data(const struct model *m, uint32_t service)

@@ -6,8 +6,8 @@
 #include "check/check_p.h"
 #include "model/guessed_levels.h"
 #include "model/members.h"
-#include "output/words/phrases.h"
-#include "output/words/unknown_words.h"
+#include "words/phrases.h"
+#include "words/unknown_words.h"
 
 /* Returns a model whose `spread` rules have their levels of another reading. */
 static struct model *with_rules_read_as(const struct model *stated, level_reading reading)

@@ -4,7 +4,7 @@
 #include "check/check_p.h"
 #include "model/assumed_setting.h"
 #include "model/unknowns.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 #define HAS_NO_LIMIT "nothing limits that loss, and the data of {name %u} has to survive"
 #define ACCEPT_ANY_LOSS "to accept a loss of any size, set 'may_lose: all'"

@@ -8,7 +8,7 @@
 #include "model/guessed_levels.h"
 #include "model/level_names.h"
 #include "model/names.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 /* ---- headings ---- */
 

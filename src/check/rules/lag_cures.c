@@ -9,7 +9,7 @@
 #include "check/check_p.h"
 #include "model/members.h"
 #include "model/unknowns.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 /* The search, and the cures that one trial applies. */
 struct cure_search {

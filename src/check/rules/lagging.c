@@ -3,7 +3,7 @@
 #include "check/check_p.h"
 #include "model/members.h"
 #include "model/unknowns.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 /* ---- the model with lagging replicas ---- */
 

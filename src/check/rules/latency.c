@@ -2,7 +2,7 @@
 #include "analysis/survive/survive.h"
 #include "base/messages.h"
 #include "check/check_p.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 #define DISTANT_FACTOR 10 /* factor between the latencies */
 

@@ -4,8 +4,8 @@
 #include "analysis/load/load.h"
 #include "base/messages.h"
 #include "check/check_p.h"
-#include "output/words/load_words.h"
-#include "output/words/phrases.h"
+#include "words/load_words.h"
+#include "words/phrases.h"
 
 /* The machines of a service that carry too much after a failure. */
 struct overload {

@@ -1,9 +1,9 @@
 /* long_pauses - reports failures that a service survives only after a long pause, FL435 */
 #include "base/messages.h"
 #include "check/check_p.h"
-#include "output/words/phrases.h"
-#include "output/words/rough_time.h"
-#include "output/words/why_words.h"
+#include "words/phrases.h"
+#include "words/rough_time.h"
+#include "words/why_words.h"
 #include "model/objectives.h"
 
 /* ---- services that can't pause for that long ---- */

@@ -3,7 +3,7 @@
 
 #include "base/messages.h"
 #include "check/check_p.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 bool is_plain_need(const struct need *need)
 {

@@ -9,7 +9,7 @@
 #include "base/messages.h"
 #include "base/table.h"
 #include "check/check_p.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 struct role_check {
 	const struct check *listed;

@@ -8,8 +8,8 @@
 #include "check/check_p.h"
 #include "model/level_names.h"
 #include "model/names.h"
-#include "output/words/phrases.h"
-#include "output/words/setting_words.h"
+#include "words/phrases.h"
+#include "words/setting_words.h"
 
 /* ---- expressions that can't be satisfied ---- */
 

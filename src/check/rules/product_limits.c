@@ -2,7 +2,7 @@
 #include "base/messages.h"
 #include "check/check_p.h"
 #include "model/level_names.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 static bool has_too_many_voters(const struct check *c, uint32_t class)
 {

@@ -3,7 +3,7 @@
 #include "base/messages.h"
 #include "base/table.h"
 #include "check/check_p.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 static void report_redundant_pair(const struct check *c, const struct shared *s, place_id partner)
 {

@@ -5,7 +5,7 @@
 
 #include "base/messages.h"
 #include "check/check_p.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 /* ---- a leader that is back before its failover ---- */
 

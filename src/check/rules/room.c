@@ -6,8 +6,8 @@
 #include "base/work_scale.h"
 #include "check/check_p.h"
 #include "engine/repair/repair.h"
-#include "output/words/phrases.h"
-#include "output/words/unit_words.h"
+#include "words/phrases.h"
+#include "words/unit_words.h"
 
 /* About a second of work, because commits may wait for the check. */
 #define MAX_REPLICAS_TRIED 100000u

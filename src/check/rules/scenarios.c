@@ -9,8 +9,8 @@
 #include "check/check_p.h"
 #include "model/actions.h"
 #include "model/scenario.h"
-#include "output/words/outage_words.h"
-#include "output/words/phrases.h"
+#include "words/outage_words.h"
+#include "words/phrases.h"
 
 void evaluate_scenarios(const struct check *c)
 {

@@ -3,8 +3,8 @@
 #include "base/messages.h"
 #include "base/prose.h"
 #include "check/check_p.h"
-#include "output/words/name_words.h"
-#include "output/words/phrases.h"
+#include "words/name_words.h"
+#include "words/phrases.h"
 
 /*
  * For a shard with fewer copies than machines: returns whether the system can spread them over the

@@ -5,9 +5,9 @@
 #include "base/messages.h"
 #include "check/check_p.h"
 #include "model/offers.h"
-#include "output/words/phrases.h"
-#include "output/words/requirement_words.h"
-#include "output/words/unknown_words.h"
+#include "words/phrases.h"
+#include "words/requirement_words.h"
+#include "words/unknown_words.h"
 
 bool spread_allows_all_copies(const struct check *c, const struct spread_requirement *requirement)
 {

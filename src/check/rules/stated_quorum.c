@@ -4,7 +4,7 @@
 #include "base/messages.h"
 #include "analysis/quorum_overlap.h"
 #include "check/check_p.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 /* ---- quorums that needn't overlap ---- */
 

@@ -4,8 +4,8 @@
 #include "analysis/survive/stranded_clients.h"
 #include "base/messages.h"
 #include "check/check_p.h"
-#include "output/words/phrases.h"
-#include "output/words/why_words.h"
+#include "words/phrases.h"
+#include "words/why_words.h"
 
 /* ---- survival ---- */
 

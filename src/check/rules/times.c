@@ -1,9 +1,9 @@
 /* times - checks RPO and RTO in the required failures, FL301, FL302 and FL410 */
 #include "base/messages.h"
 #include "check/check_p.h"
-#include "output/words/phrases.h"
-#include "output/words/vocabulary.h"
-#include "output/words/why_words.h"
+#include "words/phrases.h"
+#include "words/vocabulary.h"
+#include "words/why_words.h"
 #include "model/objectives.h"
 
 /* ---- RPO and RTO ---- */

@@ -5,7 +5,7 @@
 #include "base/amount.h"
 #include "base/messages.h"
 #include "check/check_p.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 /* Sets the reason, and the rest of the identity. */
 static void explain_flow(const struct check *c, const struct traffic_flow *f, double bytes_per_s,

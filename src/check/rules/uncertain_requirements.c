@@ -5,8 +5,8 @@
 #include "base/messages.h"
 #include "base/table.h"
 #include "check/check_p.h"
-#include "output/words/phrases.h"
-#include "output/words/unknown_words.h"
+#include "words/phrases.h"
+#include "words/unknown_words.h"
 
 /* Returns the unknowns that leave a requirement open together, or the only one. Don't free it. */
 static unknown_list unknowns_behind(struct uncertain_requirement *r)

@@ -3,8 +3,8 @@
 
 #include "base/messages.h"
 #include "check/check_p.h"
-#include "output/words/phrases.h"
-#include "output/words/unknown_words.h"
+#include "words/phrases.h"
+#include "words/unknown_words.h"
 
 /* ---- requirements that no failure is tried for ---- */
 

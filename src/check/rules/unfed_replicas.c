@@ -6,8 +6,8 @@
 #include "check/result_findings.h"
 #include "model/members.h"
 #include "model/supplies.h"
-#include "output/words/name_words.h"
-#include "output/words/phrases.h"
+#include "words/name_words.h"
+#include "words/phrases.h"
 
 #define MAX_NAMED_MACHINES 9
 

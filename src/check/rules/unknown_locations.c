@@ -2,9 +2,9 @@
 #include "analysis/vague_places.h"
 #include "base/messages.h"
 #include "check/check_p.h"
-#include "output/words/name_words.h"
-#include "output/words/phrases.h"
-#include "output/words/unknown_words.h"
+#include "words/name_words.h"
+#include "words/phrases.h"
+#include "words/unknown_words.h"
 
 void add_hint_to_settle(struct strbuf *hint, const struct model *m, const struct unknown *u)
 {

@@ -6,8 +6,8 @@
 #include "base/messages.h"
 #include "check/check_p.h"
 #include "model/guessed_levels.h"
-#include "output/words/name_words.h"
-#include "output/words/phrases.h"
+#include "words/name_words.h"
+#include "words/phrases.h"
 
 /* ---- levels ---- */
 

@@ -77,7 +77,7 @@ void read_erasure_sets(struct arena *a, const struct yaml_node *pod_spec, struct
 
 /*
  * Replaces the Flux variables in a resource's tree, and sets its `unknown_value` and `assumed`.
- * kubernetes/run/flux_variables.c finds their values.
+ * pipeline/manifests/flux_variables.c finds their values.
  */
 void substitute_variables(struct resource *r);
 /* Reports a resource's `unknown_value`, or else the variable whose default was assumed. */

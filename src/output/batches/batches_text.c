@@ -8,12 +8,12 @@
 #include "base/text.h"
 #include "model/labels.h"
 #include "output/can/harm_words.h"
-#include "output/document/document_columns.h"
-#include "output/words/advice_words.h"
-#include "output/words/shard_counts.h"
-#include "output/words/unknown_lines.h"
-#include "output/words/unknown_words.h"
-#include "output/words/vocabulary.h"
+#include "words/advice_words.h"
+#include "words/document/document_columns.h"
+#include "words/shard_counts.h"
+#include "words/unknown_lines.h"
+#include "words/unknown_words.h"
+#include "words/vocabulary.h"
 
 #define CELLS_IN_LINE 34 /* for the domains of a batch */
 #define CELLS_IN_TABLE 200

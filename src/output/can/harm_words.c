@@ -3,9 +3,9 @@
 
 #include "analysis/can/network_steps.h"
 #include "model/offers.h"
-#include "output/words/phrases.h"
-#include "output/words/vocabulary.h"
-#include "output/words/why_words.h"
+#include "words/phrases.h"
+#include "words/vocabulary.h"
+#include "words/why_words.h"
 
 #define PLACES_NAMED 3u
 

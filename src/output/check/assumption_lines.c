@@ -4,9 +4,9 @@
 #include "base/text.h"
 #include "check/result_assumptions.h"
 #include "output/check/summary_p.h"
-#include "output/words/need_mode_lines.h"
-#include "output/words/unknown_lines.h"
-#include "output/words/unknown_words.h"
+#include "words/need_mode_lines.h"
+#include "words/unknown_lines.h"
+#include "words/unknown_words.h"
 
 #define UNKNOWNS_SHOWN 3u
 #define MAX_ASSUMPTIONS 8u /* of several files */

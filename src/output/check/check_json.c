@@ -3,7 +3,7 @@
 #include "output/check/check_report_p.h"
 #include "output/check/diagnostics.h"
 #include "output/export_status.h"
-#include "output/unknowns_json_p.h"
+#include "output/unknowns_json.h"
 
 static void json_begin(struct report *r)
 {

@@ -6,7 +6,7 @@
 #include "check/rule_list.h"
 #include "output/check/check_report_p.h"
 #include "output/check/diagnostics.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 void add_code(word_list *codes, const char *code)
 {

@@ -11,9 +11,9 @@
 #include "output/export_status.h"
 #include "output/log/log_report.h"
 #include "output/plan_notice.h"
-#include "output/words/caveat_lines.h"
-#include "output/words/name_words.h"
-#include "output/words/phrases.h"
+#include "words/caveat_lines.h"
+#include "words/name_words.h"
+#include "words/phrases.h"
 
 #define CODES_NAMED 4
 #define SKIPPED_NAMED 3

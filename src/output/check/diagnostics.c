@@ -8,11 +8,11 @@
 #include "base/text.h"
 #include "output/check/check_report_p.h"
 #include "output/check/diagnostics.h"
-#include "output/document/hanging_text.h"
-#include "output/output_p.h"
-#include "output/words/advice_words.h"
-#include "output/words/fix_instructions.h"
-#include "output/words/phrases.h"
+#include "output/output.h"
+#include "words/advice_words.h"
+#include "words/document/hanging_text.h"
+#include "words/fix_instructions.h"
+#include "words/phrases.h"
 
 #define NARROWEST_EXCERPT 30
 #define MAX_BRIEF_HEADLINES 3u

@@ -1,7 +1,7 @@
 /* diagnostics_json - findings as JSON */
 #include "output/advice_json.h"
 #include "output/check/diagnostics.h"
-#include "output/output_p.h"
+#include "output/output.h"
 
 /* Writes the position. The file is named only if it is an included one. */
 static void json_place(struct json *j, const struct source *source, struct src_pos pos)

@@ -13,7 +13,7 @@
 
 #include "base/escapes.h"
 #include "output/check/check_report_p.h"
-#include "output/words/requirement_words.h"
+#include "words/requirement_words.h"
 
 /* Adds the text of an element and keeps its line breaks. */
 static void add_text_lines(struct strbuf *sb, const char *text)

@@ -1,7 +1,7 @@
 /* manual_recoveries - the services that meet their `rto` by hand */
 #include "check/result_assumptions.h"
 #include "output/check/check_report_p.h"
-#include "output/words/why_words.h"
+#include "words/why_words.h"
 
 enum { MAX_RECOVERIES = 8 };
 

@@ -8,9 +8,9 @@
 #include "check/unrequired_risks.h"
 #include "model/objectives.h"
 #include "output/check/summary_p.h"
-#include "output/words/phrases.h"
-#include "output/words/requirement_words.h"
-#include "output/words/vocabulary.h"
+#include "words/phrases.h"
+#include "words/requirement_words.h"
+#include "words/vocabulary.h"
 
 enum { WIDEST_REQUIREMENTS = 24 }; /* cells for those that share a line */
 

@@ -2,9 +2,9 @@
 #include <stdio.h>
 
 #include "output/check/check_report_p.h"
-#include "output/document/document_columns.h"
-#include "output/words/load_words.h"
-#include "output/words/phrases.h"
+#include "words/document/document_columns.h"
+#include "words/load_words.h"
+#include "words/phrases.h"
 
 static const char *const room_words[] = {
 	[ROOM_YES] = "yes", [ROOM_MAYBE] = "maybe", [ROOM_NO] = "no",

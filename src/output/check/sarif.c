@@ -15,7 +15,7 @@
 #include "check/rule_list.h"
 #include "loader/rewrite/rewrite.h"
 #include "output/check/check_report_p.h"
-#include "output/words/advice_words.h"
+#include "words/advice_words.h"
 
 /* ---- fixes ---- */
 

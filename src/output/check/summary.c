@@ -2,9 +2,9 @@
 #include "model/advice.h"
 #include "model/service.h"
 #include "output/check/summary_p.h"
-#include "output/words/caveat_lines.h"
-#include "output/words/loss_lines.h"
-#include "output/words/unknown_words.h"
+#include "words/caveat_lines.h"
+#include "words/loss_lines.h"
+#include "words/unknown_words.h"
 
 enum { MAX_SEARCHED = 120 }; /* services, so that a huge file is still checked fast */
 

@@ -9,11 +9,11 @@
 #include "base/text.h"
 #include "output/check/check_report_p.h"
 #include "output/check/tolerances.h"
-#include "output/output_p.h"
+#include "output/output.h"
 #include "output/print_document.h"
 #include "output/wide_table_p.h"
-#include "output/words/phrases.h"
-#include "output/words/role_lines.h"
+#include "words/phrases.h"
+#include "words/role_lines.h"
 #include "model/objectives.h"
 
 #define OWN_LINES 20u /* with more services, those with the same values share a line */

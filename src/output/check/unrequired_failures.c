@@ -2,7 +2,7 @@
 #include "base/text.h"
 #include "check/unrequired_risks.h"
 #include "output/check/summary_p.h"
-#include "output/words/outcome_text.h"
+#include "words/outcome_text.h"
 
 /* Adds a line for the first risk and the following ones that are the same. Returns their number. */
 static size_t add_same_risks(struct document *doc, const struct grave_risk *all, size_t n)

@@ -2,8 +2,8 @@
 #include <stdio.h>
 
 #include "output/check/check_report_p.h"
-#include "output/document/document_columns.h"
-#include "output/words/phrases.h"
+#include "words/document/document_columns.h"
+#include "words/phrases.h"
 
 #define MAX_ROWS 30u
 #define FIRST_ROWS 10u /* of a longer table */

@@ -3,8 +3,8 @@
 
 #include "model/scenario.h"
 #include "output/explain/about.h"
-#include "output/output_p.h"
-#include "output/words/phrases.h"
+#include "output/output.h"
+#include "words/phrases.h"
 
 /* Adds the roles that a system gives to replicas: "voter, then standby". */
 static void add_default_roles(struct strbuf *sb, const struct model *m, const struct service *sv)

@@ -3,7 +3,7 @@
 
 #include "model/shard.h"
 #include "output/lesson/ledger_words.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 const struct beat_caption beat_captions[] = {
 	[BEAT_PROPOSE] = {"Propose", "Who gets the write now?", "(asks each one)"},

@@ -2,8 +2,8 @@
 #include "output/lesson/ledger_words.h"
 
 #include "model/shard.h"
-#include "output/words/name_words.h"
-#include "output/words/phrases.h"
+#include "words/name_words.h"
+#include "words/phrases.h"
 
 enum tone sb_add_last_write(struct strbuf *sb, const struct shard_ledger *sl, domain_id place)
 {

@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "output/words/phrases.h"
-#include "output/words/recovery_words.h"
+#include "words/phrases.h"
+#include "words/recovery_words.h"
 
 #define USER_WAITS { \
 	{"< 50 ms", "the request stays nearby"}, \

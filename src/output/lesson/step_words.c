@@ -3,8 +3,8 @@
 
 #include "base/ascii.h"
 #include "base/mem.h"
-#include "output/words/name_words.h"
-#include "output/words/phrases.h"
+#include "words/name_words.h"
+#include "words/phrases.h"
 
 enum { MAX_NAMED = 6 };
 

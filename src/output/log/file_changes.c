@@ -11,8 +11,8 @@
 #include "model/names.h"
 #include "model/topology.h"
 #include "output/log/file_changes.h"
-#include "output/words/phrases.h"
 #include "sql/journal/saved_file.h"
+#include "words/phrases.h"
 
 #define MAX_ITEMS 400000 /* for larger models, only the lines are compared */
 #define NAMED 2           /* names shown for each type of change */

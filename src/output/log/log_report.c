@@ -11,8 +11,8 @@
 #include "output/json.h"
 #include "output/log/file_changes.h"
 #include "output/log/log_report.h"
-#include "output/words/phrases.h"
-#include "output/words/vocabulary.h"
+#include "words/phrases.h"
+#include "words/vocabulary.h"
 #include "yaml/quoting.h"
 
 /* Adds text such as "2 steps, 1 undone". */

@@ -1,10 +1,10 @@
 /* plan_text - the plan without the failed domains, as a headline, a table and lines */
 #include "model/id_lists.h"
-#include "output/words/recovery_words.h"
+#include "words/recovery_words.h"
 
 #include "base/prose.h"
-#include "output/words/assumption_words.h"
-#include "output/words/outcome_text.h"
+#include "words/assumption_words.h"
+#include "words/outcome_text.h"
 #include "model/objectives.h"
 
 enum { MAX_NAMED = 3, MAX_ROWS = 40, MAX_LINES = 12 /* with one label */ };

@@ -1,11 +1,11 @@
 /* procedure_lines - what to do before, during and after the steps of a recovery plan */
-#include "output/words/recovery_words.h"
+#include "words/recovery_words.h"
 
 #include <string.h>
 
 #include "model/procedures.h"
-#include "output/words/outcome_text.h"
-#include "output/words/step_lines.h"
+#include "words/outcome_text.h"
+#include "words/step_lines.h"
 
 static bool has_data(const struct recovery_step *step)
 {

@@ -4,8 +4,8 @@
 #include "model/service.h"
 #include "model/offers.h"
 #include "output/advice_json.h"
-#include "output/output_p.h"
-#include "output/words/recovery_words.h"
+#include "output/output.h"
+#include "words/recovery_words.h"
 
 void json_recovery_loss(struct json *j, struct recovery_loss loss)
 {

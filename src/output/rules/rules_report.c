@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "output/json.h"
-#include "output/output_p.h"
+#include "output/output.h"
 #include "output/rules/rules_report.h"
 
 static void print_indented(FILE *out, const char *text)

@@ -4,7 +4,7 @@
 #include "base/table.h"
 #include "model/offers.h"
 #include "output/suggest/suggest_words.h"
-#include "output/words/advice_words.h"
+#include "words/advice_words.h"
 
 enum { MAX_GROUP_NAMED = 50, NAMED_IN_HEADLINE = 3 };
 

@@ -5,7 +5,7 @@
 
 #include "advice/new_leaders.h"
 #include "model/shard.h"
-#include "output/words/advice_words.h"
+#include "words/advice_words.h"
 
 /* Returns the role of the member that an edit of the log removes. */
 static uint8_t role_of_removed(const struct model *m, const struct edit_log *log,

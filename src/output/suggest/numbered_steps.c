@@ -2,9 +2,9 @@
 #include "output/suggest/numbered_steps.h"
 
 #include "base/text.h"
-#include "output/document/hanging_text.h"
-#include "output/output_p.h"
-#include "output/words/advice_words.h"
+#include "output/output.h"
+#include "words/advice_words.h"
+#include "words/document/hanging_text.h"
 
 enum {
 	GAP = 2,

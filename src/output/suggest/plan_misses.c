@@ -1,8 +1,8 @@
 /* plan_misses - names the requirements that the plan of `suggest` leaves missed, each once */
 #include "output/suggest/plan_tasks_p.h"
 
-#include "output/words/advice_words.h"
-#include "output/words/outcome_text.h"
+#include "words/advice_words.h"
+#include "words/outcome_text.h"
 
 const char *message_after_plan(const struct suggestions *s, uint64_t key, const char *before)
 {

@@ -5,10 +5,10 @@
 #include "analysis/fault.h"
 #include "check/missed_requirements.h"
 #include "output/suggest/suggest_words.h"
-#include "output/words/advice_words.h"
-#include "output/words/fix_instructions.h"
-#include "output/words/outcome_text.h"
-#include "output/words/unit_words.h"
+#include "words/advice_words.h"
+#include "words/fix_instructions.h"
+#include "words/outcome_text.h"
+#include "words/unit_words.h"
 
 typedef VEC(struct model_change) task_changes;
 

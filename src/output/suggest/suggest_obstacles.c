@@ -2,7 +2,7 @@
 #include "analysis/fault.h"
 #include "model/names.h"
 #include "output/suggest/suggest_text.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 /* ---- the advice for a service ---- */
 

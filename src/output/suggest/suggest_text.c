@@ -6,9 +6,9 @@
 #include "model/supplies.h"
 #include "output/suggest/suggest_words.h"
 #include "output/suggest/edit_plan_words.h"
-#include "output/words/load_words.h"
-#include "output/words/outcome_text.h"
-#include "output/words/unknown_lines.h"
+#include "words/load_words.h"
+#include "words/outcome_text.h"
+#include "words/unknown_lines.h"
 
 #define SHARDS_SHOWN 40u /* of each service */
 #define MOVES_IN_LINE 4u

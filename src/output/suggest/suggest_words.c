@@ -5,10 +5,10 @@
 #include <string.h>
 
 #include "analysis/latency/latency.h"
-#include "output/words/advice_words.h"
-#include "output/words/phrases.h"
-#include "output/words/requirement_words.h"
-#include "output/words/shard_counts.h"
+#include "words/advice_words.h"
+#include "words/phrases.h"
+#include "words/requirement_words.h"
+#include "words/shard_counts.h"
 
 static const struct service *service_of(const struct model *m, const struct infeasibility *d)
 {

@@ -1,11 +1,11 @@
 /* against - the shards that differ between two states, and why, for `--against` */
 #include "analysis/whatif/comparison.h"
-#include "output/output_p.h"
+#include "output/output.h"
 #include "output/whatif/whatif_p.h"
 #include "output/whatif/whatif_report.h"
-#include "output/words/quorum_words.h"
-#include "output/words/unit_words.h"
-#include "output/words/vocabulary.h"
+#include "words/quorum_words.h"
+#include "words/unit_words.h"
+#include "words/vocabulary.h"
 
 enum { MAX_CONTRASTS = 12 };
 

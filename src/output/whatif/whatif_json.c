@@ -5,14 +5,14 @@
 #include "advice/recovery/recovery.h"
 #include "analysis/latency/latency.h"
 #include "analysis/load/load.h"
-#include "output/output_p.h"
+#include "output/output.h"
 #include "output/revive/recovery_json.h"
-#include "output/unknowns_json_p.h"
+#include "output/unknowns_json.h"
 #include "output/whatif/whatif_p.h"
 #include "output/whatif/whatif_report.h"
-#include "output/words/load_words.h"
-#include "output/words/reason_words.h"
-#include "output/words/repair_words.h"
+#include "words/load_words.h"
+#include "words/reason_words.h"
+#include "words/repair_words.h"
 
 /* ---- steps and states as JSON ---- */
 

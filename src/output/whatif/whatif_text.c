@@ -6,12 +6,12 @@
 #include "output/plan_notice.h"
 #include "output/whatif/whatif_p.h"
 #include "output/whatif/whatif_report.h"
-#include "output/words/damage_words.h"
-#include "output/words/need_mode_lines.h"
-#include "output/words/shared_lines.h"
-#include "output/words/step_lines.h"
-#include "output/words/unknown_lines.h"
-#include "output/words/vocabulary.h"
+#include "words/damage_words.h"
+#include "words/need_mode_lines.h"
+#include "words/shared_lines.h"
+#include "words/step_lines.h"
+#include "words/unknown_lines.h"
+#include "words/vocabulary.h"
 
 /* The steps while they are played. */
 struct played_steps {

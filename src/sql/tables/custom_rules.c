@@ -6,9 +6,9 @@
 #include "base/sandbox.h"
 #include "base/text.h"
 #include "model/names.h"
-#include "output/words/phrases.h"
 #include "sql/tables/query.h"
 #include "sql/tables/rule_process_p.h"
+#include "words/phrases.h"
 
 /* ---- rules ask ---- */
 

@@ -1,6 +1,6 @@
 /* shard_table - the table `shards`: shards and their current state */
-#include "output/words/why_words.h"
 #include "sql/tables/query_p.h"
+#include "words/why_words.h"
 
 enum {
 	SHARD_ID, SHARD_SERVICE, SHARD_NAME, SHARD_OUTCOME,

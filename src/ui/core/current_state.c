@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "advice/recovery/recovery.h"
-#include "output/words/load_words.h"
+#include "words/load_words.h"
 
 static int compare_memberships(const void *a, const void *b)
 {

@@ -2,8 +2,8 @@
 #include "ui/core/core_p.h"
 
 #include "base/text.h"
-#include "output/words/edit_words.h"
-#include "output/words/phrases.h"
+#include "words/edit_words.h"
+#include "words/phrases.h"
 
 const struct edit_log *ui_edits(const struct ui *ui)
 {

@@ -8,10 +8,10 @@
 #define UI_FORECASTS_P_H
 
 #include "base/sort.h"
-#include "output/words/harm_cause_lines.h"
+#include "words/harm_cause_lines.h"
 #include "analysis/whatif/forecast.h"
 #include "analysis/whatif/replica_table.h"
-#include "output/document/document.h"
+#include "words/document/document.h"
 #include "ui/core/background_query_p.h"
 #include "ui/core/state_report_p.h"
 

@@ -5,8 +5,8 @@
  */
 #include "analysis/revive/recovery_plan.h"
 #include "model/labels.h"
-#include "output/words/recovery_words.h"
 #include "ui/core/ui_actions_p.h"
+#include "words/recovery_words.h"
 
 /* Returns the first step in which a person acts for the shard, or NULL. */
 static const struct recovery_step *find_planned_step(const struct ui *ui, uint32_t shard)

@@ -14,9 +14,9 @@
 #include "check/level_table.h"
 #include "model/advice.h"
 #include "model/names.h"
-#include "output/words/advice_words.h"
-#include "output/words/name_words.h"
-#include "output/words/requirement_words.h"
+#include "words/advice_words.h"
+#include "words/name_words.h"
+#include "words/requirement_words.h"
 
 /* ---- in the child process ---- */
 

@@ -3,8 +3,8 @@
 #define UI_REQUIREMENTS_P_H
 
 #include "analysis/survive/design_events.h"
-#include "output/words/requirement_words.h"
 #include "ui/core/background_query_p.h"
+#include "words/requirement_words.h"
 
 /* A finding of `check`. Its texts are safe to display. */
 struct missed {
@@ -73,7 +73,7 @@ struct missed missed_for_shard(const struct ui *ui, const struct missed *m, uint
 /* Returns whether the table of `check` marks a single failure as uncertain for the service. */
 bool is_service_uncertain(const struct ui *ui, uint32_t service);
 /*
- * Adds the requirement in words, see output/words/why_words.h. Returns false if the finding isn't
+ * Adds the requirement in words, see words/why_words.h. Returns false if the finding isn't
  * about a requirement in the file; its message is then the best description.
  */
 bool sb_add_missed_requirement(struct strbuf *sb, const struct ui *ui, const struct missed *m,

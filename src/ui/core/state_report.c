@@ -10,12 +10,12 @@
 #include "analysis/unknowns/unknown_lists.h"
 #include "model/lesson.h"
 #include "model/unknowns.h"
-#include "output/words/damage_words.h"
-#include "output/words/loss_lines.h"
-#include "output/words/outcome_text.h"
-#include "output/words/step_lines.h"
-#include "output/words/unknown_lines.h"
-#include "output/words/vocabulary.h"
+#include "words/damage_words.h"
+#include "words/loss_lines.h"
+#include "words/outcome_text.h"
+#include "words/step_lines.h"
+#include "words/unknown_lines.h"
+#include "words/vocabulary.h"
 
 void make_outcome_table(struct outcome_table *t, const struct ui *ui, const struct state *s,
                         struct document *doc)

@@ -2,10 +2,10 @@
 #ifndef UI_CORE_STATE_REPORT_P_H
 #define UI_CORE_STATE_REPORT_P_H
 
-#include "output/words/harm_cause_lines.h"
+#include "words/harm_cause_lines.h"
 #include "analysis/unknowns/answer_basis.h"
 #include "analysis/whatif/damage.h"
-#include "output/document/document.h"
+#include "words/document/document.h"
 #include "ui/core/background_query_p.h"
 #include "ui/core/packed_losses_p.h"
 

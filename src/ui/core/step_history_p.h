@@ -10,9 +10,9 @@
 
 #include "analysis/unknowns/unknowns.h"
 #include "analysis/whatif/service_health.h"
-#include "output/document/document.h"
 #include "ui/core/background_query_p.h"
 #include "ui/ui.h"
+#include "words/document/document.h"
 
 /* A separate state that moves through the history. Zeroed before its first use. */
 struct history_cursor { struct state *state; uint32_t at; };

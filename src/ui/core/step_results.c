@@ -6,8 +6,8 @@
 
 #include <string.h>
 
-#include "output/words/damage_words.h"
-#include "output/words/unknown_lines.h"
+#include "words/damage_words.h"
+#include "words/unknown_lines.h"
 
 enum { SERVICE_COST = 16 }; /* of summing up a service, in visits of shards */
 

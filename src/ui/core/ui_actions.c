@@ -5,10 +5,10 @@
 #include "base/prose.h"
 #include "base/text.h"
 #include "model/labels.h"
-#include "output/words/no_effect.h"
-#include "output/words/phrases.h"
-#include "output/words/repair_words.h"
-#include "output/words/why_words.h"
+#include "words/no_effect.h"
+#include "words/phrases.h"
+#include "words/repair_words.h"
+#include "words/why_words.h"
 
 static void add_place_name(struct strbuf *sb, const struct ui *ui, place_id p)
 {

@@ -6,7 +6,7 @@
 
 #include "base/bisect.h"
 #include "model/names.h"
-#include "output/words/vocabulary.h"
+#include "words/vocabulary.h"
 
 static enum mark mark_of_gone(uint8_t gone)
 {

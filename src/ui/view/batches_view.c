@@ -8,8 +8,8 @@
 
 #include "analysis/batches/batches.h"
 #include "output/batches/batches_text.h"
-#include "output/words/name_words.h"
 #include "ui/view/overlay_p.h"
+#include "words/name_words.h"
 
 struct batches_view {
 	struct list list;

@@ -5,9 +5,9 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "output/words/lost_data.h"
-#include "output/words/damage_words.h"
-#include "output/words/recovery_words.h"
+#include "words/lost_data.h"
+#include "words/damage_words.h"
+#include "words/recovery_words.h"
 
 bool has_damage(const struct ui *ui)
 {

@@ -1,9 +1,9 @@
 /* failure_cells - the levels and effects that the lists of failures share. */
 #include "ui/view/view_p.h"
 
-#include "output/words/damage_words.h"
-#include "output/words/forecast_words.h"
-#include "output/words/name_words.h"
+#include "words/damage_words.h"
+#include "words/forecast_words.h"
+#include "words/name_words.h"
 
 /* ---- levels ---- */
 

@@ -8,8 +8,8 @@
 
 #include "base/ascii.h"
 #include "base/text.h"
-#include "output/words/vocabulary.h"
 #include "ui/core/commands_p.h"
+#include "words/vocabulary.h"
 
 /* Returns whether commands are links below each other. All touch screens have this layout. */
 static bool help_is_narrow(const struct ui *ui)

@@ -12,7 +12,7 @@
 
 #include "base/text.h"
 #include "model/labels.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 enum {
 	WIDEST_SPAN_NAME = 16,

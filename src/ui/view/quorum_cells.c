@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "analysis/reasons/reasons.h"
-#include "output/words/quorum_words.h"
+#include "words/quorum_words.h"
 
 struct row_quorum quorum_of_row(const struct replica_table *t, const struct replica_row *row)
 {

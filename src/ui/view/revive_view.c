@@ -12,14 +12,14 @@
 #include "advice/recovery/recovery.h"
 #include "analysis/revive/losses.h"
 #include "analysis/revive/revive.h"
-#include "output/words/name_words.h"
-#include "output/words/outcome_text.h"
-#include "output/words/phrases.h"
-#include "output/words/recovery_words.h"
-#include "output/words/vocabulary.h"
 #include "ui/core/ui_actions_p.h"
 #include "ui/view/damage_p.h"
 #include "ui/view/outage_timeline_p.h"
+#include "words/name_words.h"
+#include "words/outcome_text.h"
+#include "words/phrases.h"
+#include "words/recovery_words.h"
+#include "words/vocabulary.h"
 
 struct revive_view {
 	struct list list;

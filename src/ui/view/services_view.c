@@ -5,11 +5,11 @@
 
 #include "base/text.h"
 #include "check/level_table.h"
-#include "output/words/caveat_lines.h"
-#include "output/words/loss_lines.h"
-#include "output/words/name_words.h"
-#include "output/words/unit_words.h"
-#include "output/words/unknown_lines.h"
+#include "words/caveat_lines.h"
+#include "words/loss_lines.h"
+#include "words/name_words.h"
+#include "words/unit_words.h"
+#include "words/unknown_lines.h"
 
 enum {
 	COL_SERVICE,

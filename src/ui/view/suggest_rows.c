@@ -6,8 +6,8 @@
 #include "base/text.h"
 #include "output/suggest/edit_plan_words.h"
 #include "output/suggest/suggest_words.h"
-#include "output/words/advice_words.h"
 #include "ui/view/overlay_p.h"
+#include "words/advice_words.h"
 
 #define MAX_SECONDS 20.0
 enum { SERVICES_NAMED = 4 };

@@ -4,8 +4,8 @@
  */
 #include "ui/view/overlay_p.h"
 
-#include "output/words/phrases.h"
 #include "ui/view/suggest_rows_p.h"
+#include "words/phrases.h"
 
 struct shown_plan {
 	struct list list;

@@ -6,8 +6,8 @@
 
 #include "base/prose.h"
 #include "base/text.h"
-#include "output/words/vocabulary.h"
 #include "ui/core/ui_actions_p.h"
+#include "words/vocabulary.h"
 
 struct timeline {
 	struct list list;

@@ -1,9 +1,9 @@
 /* unshown_harm - one line about the stops and losses that a table has no room for */
 #include "ui/view/damage_p.h"
 
-#include "output/words/name_words.h"
-#include "output/words/unit_words.h"
-#include "output/words/vocabulary.h"
+#include "words/name_words.h"
+#include "words/unit_words.h"
+#include "words/vocabulary.h"
 
 const char *name_loser(struct document *doc, const struct service_loss *loss)
 {

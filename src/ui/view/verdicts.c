@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "output/words/forecast_words.h"
+#include "words/forecast_words.h"
 
 bool is_in_doubt_now(const struct ui *ui, uint32_t service)
 {

@@ -7,8 +7,8 @@
 #ifndef UI_VIEW_VERDICTS_P_H
 #define UI_VIEW_VERDICTS_P_H
 
-#include "output/words/cell_words.h"
 #include "ui/core/core_p.h"
+#include "words/cell_words.h"
 
 enum {
 	STATE_W = 11,  /* "PARTLY DOWN" */

@@ -3,12 +3,12 @@
 
 #include <string.h>
 
-#include "output/words/forecast_words.h"
-#include "output/words/loss_lines.h"
-#include "output/words/name_words.h"
-#include "output/words/role_lines.h"
-#include "output/words/state_words.h"
-#include "output/words/vocabulary.h"
+#include "words/forecast_words.h"
+#include "words/loss_lines.h"
+#include "words/name_words.h"
+#include "words/role_lines.h"
+#include "words/state_words.h"
+#include "words/vocabulary.h"
 
 enum { PAIR = 2, MAX_PAIRS = 30, MAX_SINGLES = 50, MAX_NAMED = 8 };
 

@@ -10,8 +10,8 @@
 #define UI_WIDGET_P_H
 
 #include "model/ids.h"
-#include "output/document/document.h"
 #include "ui/widget/grid.h"
+#include "words/document/document.h"
 
 static inline int least(int a, int b)
 {

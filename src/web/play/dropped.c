@@ -7,10 +7,10 @@
 #include <string.h>
 
 #include "base/path.h"
-#include "import/placement/from_exports.h"
-#include "import/placement/from_manifests.h"
-#include "import/placement/imported.h"
-#include "import/placement/write_placement.h"
+#include "input/exports/from_exports.h"
+#include "input/exports/from_manifests.h"
+#include "input/exports/imported.h"
+#include "input/exports/write_placement.h"
 #include "loader/loader.h"
 #include "model/model.h"
 #include "web/page/page_p.h"

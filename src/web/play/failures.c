@@ -10,10 +10,10 @@
 #include "analysis/unknowns/answer_basis.h"
 #include "model/scenario.h"
 #include "output/lesson/step_words.h"
-#include "output/words/plain_words.h"
-#include "output/words/unknown_lines.h"
 #include "web/page/page_p.h"
 #include "web/play/play_p.h"
+#include "words/plain_words.h"
+#include "words/unknown_lines.h"
 
 /* As the first line: the others don't begin with what the file says is down. */
 #define FROM_HEALTHY "all up"

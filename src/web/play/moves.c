@@ -4,18 +4,18 @@
 #include <string.h>
 
 #include "advice/adviser.h"
-#include "analysis/suggest/suggest.h"
+#include "advice/moves/suggest.h"
 #include "loader/rewrite/rewrite.h"
 #include "output/suggest/edit_plan_words.h"
 #include "output/suggest/marked_edits.h"
 #include "output/suggest/reassignment.h"
 #include "output/suggest/suggest_text.h"
 #include "output/suggest/suggest_words.h"
-#include "output/words/advice_words.h"
-#include "output/words/phrases.h"
-#include "output/words/unit_words.h"
 #include "web/page/page_p.h"
 #include "web/play/play_p.h"
+#include "words/advice_words.h"
+#include "words/phrases.h"
+#include "words/unit_words.h"
 
 #define MAX_MOVES 200u
 #define MAX_ADVICE_LINES 4u

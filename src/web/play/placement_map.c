@@ -1,11 +1,11 @@
 /* placement_map - the domains and copies that the map draws */
 #include "model/names.h"
 #include "model/unknowns.h"
-#include "output/words/name_words.h"
-#include "output/words/plain_words.h"
-#include "output/words/unit_words.h"
 #include "web/page/page_p.h"
 #include "web/play/play_p.h"
+#include "words/name_words.h"
+#include "words/plain_words.h"
+#include "words/unit_words.h"
 
 #define MAX_BOXES 1200u /* domains on the map */
 #define MAX_COLUMNS 6u  /* services that are named on each machine; more are only counted */

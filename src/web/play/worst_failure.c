@@ -1,10 +1,10 @@
 /* worst_failure - finds the worst failure of one place, in small parts, and labels each place */
 #include "analysis/unknowns/answer_basis.h"
 #include "analysis/whatif/damage_tally.h"
-#include "output/words/forecast_words.h"
-#include "output/words/phrases.h"
 #include "web/page/page_p.h"
 #include "web/play/play_p.h"
+#include "words/forecast_words.h"
+#include "words/phrases.h"
 
 struct survey {
 	place_id next; /* the place that is evaluated, with its progress */

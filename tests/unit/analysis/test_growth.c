@@ -10,12 +10,12 @@
 
 #include <cmocka.h>
 
+#include "advice/moves/suggest.h"
 #include "analysis/analysis_p.h"
 #include "analysis/batches/batches.h"
 #include "analysis/can/maintenance.h"
 #include "analysis/load/load_p.h"
 #include "analysis/odds/odds.h"
-#include "analysis/suggest/suggest.h"
 #include "analysis/survive/needs.h"
 #include "analysis/worst/worst.h"
 #include "base/work_meter.h"

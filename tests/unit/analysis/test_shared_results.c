@@ -10,10 +10,10 @@
 
 #include <cmocka.h>
 
-#include "analysis/diff/diff_result.h"
 #include "analysis/known_results.h"
 #include "base/extent.h"
 #include "check/missed_requirements.h"
+#include "diff/diff_result.h"
 #include "lib/given.h"
 #include "lib/randoms.h"
 #include "model/changed_model.h"

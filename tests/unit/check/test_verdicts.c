@@ -15,8 +15,8 @@
 
 #include "check/requirement_results.h"
 #include "lib/estates.h"
-#include "output/words/requirement_words.h"
 #include "reference/each_failure.h"
+#include "words/requirement_words.h"
 
 #define SEED 20270301u
 #define MAX_ITEMS 12u /* requirements of a service */

@@ -14,8 +14,8 @@
 
 #include "base/random.h"
 #include "base/shell_words.h"
-#include "cli/environment_options_p.h"
-#include "cli/options_p.h"
+#include "cli/options.h"
+#include "cmd/environment_options_p.h"
 #include "io/user_files.h"
 
 /* Returns the words in brackets, or "!" and the error if the text can't be split. */

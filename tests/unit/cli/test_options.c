@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "cli/options_p.h"
+#include "cli/options.h"
 
 struct choices { bool loud; const char *name; int format; output_list outputs; };
 

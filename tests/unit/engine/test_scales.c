@@ -10,7 +10,7 @@
 
 #include "analysis/lesson/expect.h"
 #include "engine/harm.h"
-#include "output/words/vocabulary.h"
+#include "words/vocabulary.h"
 
 static void each_scale__ranks_or_ignores_every_flag(void **state)
 {

@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-#include "import/placement/imported.h"
+#include "input/exports/imported.h"
 #include "input/file_arguments.h"
 #include "input/inputs.h"
 #include "input/read_files.h"

@@ -22,7 +22,7 @@
 #include <cmocka.h>
 #include <jansson.h>
 
-#include "import/placement/from_manifests.h"
+#include "input/exports/from_manifests.h"
 
 #define CASES "tests/semantics/engine/manifests.jsonl"
 #define LINE_MAX_BYTES (1 << 16)

@@ -18,10 +18,10 @@
 #include "lib/given.h"
 #include "lib/randoms.h"
 #include "model/implied.h"
-#include "output/words/quorum_words.h"
-#include "output/words/vocabulary.h"
 #include "ui/view/map/map_p.h"
 #include "ui/view/replicas/replicas_p.h"
+#include "words/quorum_words.h"
+#include "words/vocabulary.h"
 
 #define SEED 20261228u
 enum { FEW_SERVICES = 12, MAX_SERVICES = 60, KILLS = 3 };

@@ -19,9 +19,9 @@
 #include "lib/randoms.h"
 #include "lib/wording.h"
 #include "model/names.h"
-#include "output/words/cell_words.h"
-#include "output/words/forecast_words.h"
 #include "ui/core/core_p.h"
+#include "words/cell_words.h"
+#include "words/forecast_words.h"
 
 #define SEED 20261223u
 

@@ -12,9 +12,9 @@
 #include "lib/explorer.h"
 #include "lib/given.h"
 #include "lib/randoms.h"
-#include "output/words/vocabulary.h"
 #include "ui/core/forecasts_p.h"
 #include "ui/view/view_p.h"
+#include "words/vocabulary.h"
 
 #define SEED 20251221u
 

@@ -2,8 +2,8 @@
 #include "ui/view/details/details_p.h"
 
 #include "analysis/whatif/lookahead.h"
-#include "output/words/state_words.h"
 #include "ui/view/view_p.h"
+#include "words/state_words.h"
 
 /* Returns whether the results for a place are for this one and up to date. */
 static inline bool details_knows_place(const struct ui *ui, place_id p)

@@ -10,14 +10,14 @@
 #include "base/bisect.h"
 #include "base/text.h"
 #include "model/names.h"
-#include "output/words/loss_lines.h"
-#include "output/words/name_words.h"
-#include "output/words/recovery_words.h"
-#include "output/words/state_words.h"
-#include "output/words/step_lines.h"
-#include "output/words/unknown_lines.h"
-#include "output/words/why_words.h"
 #include "ui/view/view_p.h"
+#include "words/loss_lines.h"
+#include "words/name_words.h"
+#include "words/recovery_words.h"
+#include "words/state_words.h"
+#include "words/step_lines.h"
+#include "words/unknown_lines.h"
+#include "words/why_words.h"
 
 /* ---- next failures that would hurt ---- */
 

@@ -7,13 +7,13 @@
 #include <string.h>
 
 #include "advice/recovery/recovery.h"
-#include "output/words/lost_data.h"
-#include "output/words/outcome_text.h"
-#include "output/words/phrases.h"
-#include "output/words/state_words.h"
-#include "output/words/step_lines.h"
-#include "output/words/why_words.h"
 #include "ui/view/view_p.h"
+#include "words/lost_data.h"
+#include "words/outcome_text.h"
+#include "words/phrases.h"
+#include "words/state_words.h"
+#include "words/step_lines.h"
+#include "words/why_words.h"
 
 /*
  * ---- recoveries: a shard that a step stopped accepts writes again when its RTO is over. The RTO

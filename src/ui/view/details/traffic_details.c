@@ -10,7 +10,7 @@
 #include "analysis/traffic/traffic.h"
 #include "base/amount.h"
 #include "base/prose.h"
-#include "output/words/name_words.h"
+#include "words/name_words.h"
 
 #define MAX_SHARDS 200000u /* takes about 40 ms */
 #define MAX_FLOWS 3

@@ -1,7 +1,7 @@
 /* move_choices - the replicas that a selection stands for, and the edits that a column offers. */
 #include "ui/view/edit/edit_p.h"
 
-#include "analysis/suggest/homes.h"
+#include "advice/moves/homes.h"
 #include "analysis/whatif/lookahead.h"
 #include "ui/view/suggest_scope_p.h"
 

@@ -16,9 +16,9 @@
 #include "engine/harm.h"
 #include "model/changed_model.h"
 #include "model/names.h"
-#include "output/words/phrases.h"
-#include "output/words/unknown_words.h"
-#include "output/words/vocabulary.h"
+#include "words/phrases.h"
+#include "words/unknown_words.h"
+#include "words/vocabulary.h"
 
 /* One placement, before or after an edit. */
 struct compared_placement {

@@ -7,8 +7,8 @@
 #include "base/ascii.h"
 #include "base/text.h"
 #include "model/labels.h"
-#include "output/words/name_words.h"
-#include "output/words/phrases.h"
+#include "words/name_words.h"
+#include "words/phrases.h"
 
 static const char *noun_for_moved_role(enum role role)
 {

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "analysis/suggest/homes.h"
+#include "advice/moves/homes.h"
 #include "model/labels.h"
 
 static void forget_held_replica(struct ui *ui)

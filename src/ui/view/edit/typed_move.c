@@ -5,7 +5,7 @@
 
 #include "model/machine_names.h"
 #include "model/names.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 static bool find_domain(const struct ui *ui, const char *name, size_t len, place_id *ret)
 {

@@ -4,7 +4,7 @@
 #include "advice/recovery/recovery.h"
 #include "base/text.h"
 #include "model/labels.h"
-#include "output/words/outcome_text.h"
+#include "words/outcome_text.h"
 
 enum { SHORTEST_BAR = 16, MAX_ANSWERED_ROWS = 200 };
 

@@ -2,8 +2,8 @@
 #include "ui/view/map/map_p.h"
 
 #include "base/text.h"
-#include "output/words/name_words.h"
-#include "output/words/outcome_text.h"
+#include "words/name_words.h"
+#include "words/outcome_text.h"
 
 /* In the order of the row. A service has one state, and can also have each kind of loss. */
 enum hidden_kind {

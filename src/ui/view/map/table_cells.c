@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "output/words/outcome_text.h"
-#include "output/words/unit_words.h"
+#include "words/outcome_text.h"
+#include "words/unit_words.h"
 
 static const char new_leader[] = "new leader";
 

@@ -5,8 +5,8 @@
 
 #include "base/text.h"
 #include "model/labels.h"
-#include "output/words/name_words.h"
-#include "output/words/quorum_words.h"
+#include "words/name_words.h"
+#include "words/quorum_words.h"
 
 enum { COUNT_W = 5, SHORTEST_LEVEL_W = 4, SHORTEST_NAME_W = 3, MEASURED_TREE_ROWS = 500 };
 

@@ -2,9 +2,9 @@
 #include "ui/view/replicas/replicas_p.h"
 
 #include "base/text.h"
-#include "output/words/forecast_words.h"
-#include "output/words/phrases.h"
 #include "ui/view/edit/edit_p.h"
+#include "words/forecast_words.h"
+#include "words/phrases.h"
 
 struct counted_harm {
 	enum damage_kind kind;

@@ -3,7 +3,7 @@
 
 #include "base/text.h"
 #include "model/labels.h"
-#include "output/words/name_words.h"
+#include "words/name_words.h"
 
 enum { SHORTEST_SUBJECT_W = 10 }; /* of a name that is cut */
 

@@ -2,10 +2,10 @@
 #include "ui/view/replicas/replicas_p.h"
 
 #include "engine/network/partition_sides.h"
-#include "output/words/damage_words.h"
-#include "output/words/loss_lines.h"
-#include "output/words/outcome_text.h"
-#include "output/words/phrases.h"
+#include "words/damage_words.h"
+#include "words/loss_lines.h"
+#include "words/outcome_text.h"
+#include "words/phrases.h"
 
 /* ---- the answer in the pane ---- */
 

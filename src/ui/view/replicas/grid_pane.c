@@ -9,10 +9,10 @@
 
 #include "base/text.h"
 #include "model/unknowns.h"
-#include "output/words/outcome_text.h"
-#include "output/words/phrases.h"
-#include "output/words/unknown_lines.h"
 #include "ui/view/edit/edit_p.h"
+#include "words/outcome_text.h"
+#include "words/phrases.h"
+#include "words/unknown_lines.h"
 
 /* ---- now ---- */
 

@@ -5,7 +5,7 @@
 
 #include "base/text.h"
 #include "model/labels.h"
-#include "output/words/name_words.h"
+#include "words/name_words.h"
 
 domain_id header_above(const struct ui *ui, int band, uint32_t column)
 {

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "base/text.h"
-#include "output/words/name_words.h"
 #include "ui/view/edit/edit_p.h"
+#include "words/name_words.h"
 
 struct held_mark { const char *sign; enum text_style style; domain_id place; bool is_held; };
 typedef VEC(struct held_mark) held_marks;

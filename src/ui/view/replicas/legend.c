@@ -4,7 +4,7 @@
 #include "analysis/reasons/reasons.h"
 #include "base/text.h"
 #include "model/labels.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 #include <string.h>
 
 static const char *const strain_words[STRAINS] = {"", "slow", "overloaded"};

@@ -4,7 +4,7 @@
 #include "base/name_fitting.h"
 #include "base/shell_words.h"
 #include "base/text.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 static uint32_t first_shard_of_line(const struct replicas *v, const struct shown_line *line)
 {

@@ -3,7 +3,7 @@
 
 /* Adds "rack-1/n1" if the column has other racks, and one of them may have an n1. */
 #include "model/labels.h"
-#include "output/words/name_words.h"
+#include "words/name_words.h"
 
 void add_machine_name(struct strbuf *sb, const struct ui *ui, domain_id d, enum cell_form form)
 {

@@ -2,10 +2,10 @@
 #include "ui/view/replicas/replicas_p.h"
 
 #include "analysis/reasons/reasons.h"
-#include "output/words/damage_words.h"
-#include "output/words/outcome_text.h"
-#include "output/words/phrases.h"
-#include "output/words/reason_words.h"
+#include "words/damage_words.h"
+#include "words/outcome_text.h"
+#include "words/phrases.h"
+#include "words/reason_words.h"
 
 /* ---- what stays in view, whatever is selected ---- */
 

@@ -1,7 +1,7 @@
 /* shared_row - the rows of the grid with the shared domains, such as power feeds. */
 #include "base/text.h"
-#include "output/words/state_words.h"
 #include "ui/view/replicas/replicas_p.h"
+#include "words/state_words.h"
 
 enum { SHARED_GAP = 3, MORE_W = 9 /* cells of "+12 more" */ };
 

@@ -1,7 +1,7 @@
 /* spoken_grid - the lines of the grid as sentences, for screen readers. */
 #include "ui/view/replicas/replicas_p.h"
 
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 #define MAX_SPOKEN_MARKS 24
 

@@ -1,8 +1,8 @@
 /* verdict_texts - what a line of the grid says beside its replicas: now, and in a forecast. */
 #include "ui/view/replicas/replicas_p.h"
 
-#include "output/words/quorum_words.h"
-#include "output/words/unit_words.h"
+#include "words/quorum_words.h"
+#include "words/unit_words.h"
 
 /* ---- the quorum ---- */
 

@@ -3,11 +3,11 @@
 
 #include "model/names.h"
 #include "model/unknowns.h"
-#include "output/words/name_words.h"
-#include "output/words/phrases.h"
-#include "output/words/role_lines.h"
-#include "output/words/unknown_lines.h"
-#include "output/words/vocabulary.h"
+#include "words/name_words.h"
+#include "words/phrases.h"
+#include "words/role_lines.h"
+#include "words/unknown_lines.h"
+#include "words/vocabulary.h"
 
 #define MAX_WRITTEN 100
 

@@ -3,10 +3,10 @@
 
 #include "base/text.h"
 #include "model/labels.h"
-#include "output/words/name_words.h"
-#include "output/words/phrases.h"
-#include "output/words/quorum_words.h"
-#include "output/words/state_words.h"
+#include "words/name_words.h"
+#include "words/phrases.h"
+#include "words/quorum_words.h"
+#include "words/state_words.h"
 
 struct shard_row shard_row_of(const struct ui *ui, uint32_t shard)
 {

@@ -11,7 +11,7 @@
 #include "base/ascii.h"
 #include "model/action_completion.h"
 #include "model/names.h"
-#include "output/words/why_words.h"
+#include "words/why_words.h"
 
 /* ---- health levels ---- */
 

@@ -8,7 +8,7 @@
 
 #include "analysis/cuts/single_points.h"
 #include "lib/analysed.h"
-#include "output/words/phrases.h"
+#include "words/phrases.h"
 
 #define HEAD "faultline: 1\nlevels: [rack, node]\ntopology: {r1: [a, b], r2: [c, d]}\nservices:\n"
 

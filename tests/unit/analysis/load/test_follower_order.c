@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-#include "analysis/suggest/suggest.h"
+#include "advice/moves/suggest.h"
 #include "lib/given.h"
 #include "lib/randoms.h"
 

@@ -29,8 +29,8 @@
 #include "lib/given.h"
 #include "lib/trial.h"
 #include "model/build.h"
-#include "output/words/load_words.h"
-#include "output/words/step_lines.h"
+#include "words/load_words.h"
+#include "words/step_lines.h"
 
 /* ---- cases ---- */
 

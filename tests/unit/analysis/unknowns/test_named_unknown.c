@@ -14,8 +14,8 @@
 #include "analysis/unknowns/unknowns.h"
 #include "lib/given.h"
 #include "lib/stories.h"
-#include "output/words/unknown_lines.h"
 #include "systems/catalog.h"
+#include "words/unknown_lines.h"
 
 #define FIVE "faultline: 1\nlevels: [rack, node]\n" \
 	"topology: {r1: [a], r2: [b], r3: [c], r4: [d], r5: [e]}\nservices:\n"

@@ -12,9 +12,9 @@
 #include "base/random.h"
 #include "engine/harm.h"
 #include "lib/given.h"
-#include "output/words/damage_words.h"
-#include "output/words/outcome_text.h"
-#include "output/words/vocabulary.h"
+#include "words/damage_words.h"
+#include "words/outcome_text.h"
+#include "words/vocabulary.h"
 
 enum { CASES = 300, MACHINES = 6 };
 

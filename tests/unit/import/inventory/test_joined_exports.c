@@ -14,7 +14,7 @@
 
 #include "base/random.h"
 #include "import/exports.h"
-#include "import/placement/write_placement.h"
+#include "input/exports/write_placement.h"
 
 #define MAX_TESTED_FILES 5
 #define COUNT(a) (sizeof(a) / sizeof(*(a)))

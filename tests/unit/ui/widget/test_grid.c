@@ -9,8 +9,8 @@
 
 #include "base/text.h"
 #include "lib/between.h"
-#include "output/words/vocabulary.h"
 #include "ui/widget/theme.h"
+#include "words/vocabulary.h"
 
 static struct grid blank(int w, int h, bool ascii)
 {

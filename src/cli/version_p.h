@@ -1,8 +1,0 @@
-/* version - the version, and how the program was built */
-#ifndef CLI_VERSION_P_H
-#define CLI_VERSION_P_H
-
-/* Prints "faultline 0.10.0", and how the program was built, for bug reports. */
-void print_version(void);
-
-#endif

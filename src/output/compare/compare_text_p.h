@@ -1,9 +1,0 @@
-/* compare_text - the text of compare */
-#ifndef OUTPUT_COMPARE_COMPARE_TEXT_P_H
-#define OUTPUT_COMPARE_COMPARE_TEXT_P_H
-
-#include "output/compare/compare_report.h"
-
-void print_compare_text(FILE *out, const struct file_profiles *c, struct text_look look);
-
-#endif

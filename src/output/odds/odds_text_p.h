@@ -1,9 +1,0 @@
-/* odds_text - the text of odds */
-#ifndef OUTPUT_ODDS_ODDS_TEXT_P_H
-#define OUTPUT_ODDS_ODDS_TEXT_P_H
-
-#include "output/odds/odds_report.h"
-
-void print_odds_text(FILE *out, struct analysis *analysis, const struct odds_report *r);
-
-#endif
