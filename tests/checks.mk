@@ -7,18 +7,18 @@ MANUALS := $(wildcard docs/man/*.[1-9])
 OUTPUT_SYNC := $(if $(filter output-sync,$(.FEATURES)),-Otarget)
 
 # The parts of `make check`, the longest first. Those that test no answer only run with whole sweeps.
+USUAL_MODE := $(filter release quick,$(MODE))
 SAMPLED := $(subst 100%,,$(FAULTLINE_SAMPLE))
-SWEEPS := $(if $(SAMPLED),judged-sample,judged readme $(if $(filter release,$(MODE)),silence packaging) includes)
+SWEEPS := $(if $(SAMPLED),judged-sample,judged readme $(if $(USUAL_MODE),silence) $(if $(filter release,$(MODE)),packaging) includes)
 CHECKS := cases units $(if $(filter asan,$(MODE)),readme,$(SWEEPS)) completion \
-	$(if $(filter release,$(MODE)),schema screens vanished) replay names
+	$(if $(USUAL_MODE),schema screens vanished) replay names
 TALLY := sh tests/tools/tally
 
 .PHONY: build-and-check page-test play-test unit single-writes units cases answers knowledge readme judged room
 .PHONY: judged-sample silence vanished
 .PHONY: completion schema packaging screens replay names includes layers circles asan cov lint format accept accept-docs fuzz bench screenshots
-# `packaging` installs the program, which would compile a quick build again while other parts use it.
 build-and-check:
-	+@$(call build,$(if $(filter packaging,$(CHECKS)),QUICK=) all test-programs)
+	+@$(call build,all test-programs)
 	@$(MAKE) --no-print-directory --keep-going $(PARALLEL) $(if $(PARALLEL),$(OUTPUT_SYNC)) $(CHECKS:%=part-%)
 # Each part has its own make, so that the summary can name one that fails outside its tests.
 part-%: FORCE

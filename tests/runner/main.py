@@ -33,7 +33,7 @@ from .silence import report_passing_tests
 from .suite import WRITTEN, Entry, find_tests, in_parallel, sandbox
 from .yaml_files import apply_updates
 
-USUAL_PROGRAM = str(TOP / "build/release/faultline")
+USUAL_PROGRAM = str(TOP / "faultline")
 ATTEMPTS = 3  # if a stalled machine has spoiled the samples of a mock
 SLOWEST = 40  # tests and files that --times lists
 SHOWN_LINES = 40  # of the last command of a test that fails
@@ -163,7 +163,7 @@ def record_sample(chosen: list[Entry], found: list[Entry]) -> None:
 def parse_options() -> argparse.Namespace:
     parser = argparse.ArgumentParser("tests/run", description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("tests", nargs="*", metavar="TEST", help="a name, a pattern, a file or a directory")
-    parser.add_argument("--program", type=lambda path: os.path.abspath(path), default=USUAL_PROGRAM, help="(default: build/release/faultline)")
+    parser.add_argument("--program", type=lambda path: os.path.abspath(path), default=USUAL_PROGRAM, help="(default: ./faultline)")
     parser.add_argument("--show", action="store_true", help="print all commands with their output")
     parser.add_argument("--accept", action="store_true", help="rewrite the recordings that differ")
     parser.add_argument("--compare", metavar="REV", help="list the differences from an older commit or program instead")
