@@ -49,8 +49,8 @@ units: $(UNIT_PROGRAMS) $(PROGRAM)
 	$(LIVE) $(RUN_UNITS) $(UNIT_RUNS)
 cases: $(PROGRAM) ## run the command and property tests, or only TEST=NAME, a file or a directory
 answers: TEST = tests/cli tests/semantics
-knowledge: TEST = tests/properties/partial_knowledge.py
-room: TEST = tests/properties/pod_room.py
+knowledge: TEST = tests/properties/exports/partial_knowledge.py
+room: TEST = tests/properties/kubernetes/pod_room.py
 cases answers knowledge room: $(PROGRAM)
 	$(LIVE) $(call needs_yaml,$@) set -f; NOTUI=$(NOTUI) tests/run --program $(PROGRAM) $(TEST)
 readme: $(PROGRAM)

@@ -202,3 +202,18 @@
   run: compare FILE --level node
   exit: 0
   text: ['db +6 nodes +none']
+
+- name: compare-doubt
+  why: "compare must not say that every service survives where whatif can't tell."
+  yaml: |
+    faultline: 1
+    levels: [zone]
+    topology: [a, b]
+    services:
+      pg: {system: patroni, replicas: [a, b]}
+  run: ["compare", "FILE"]
+  exit: 0
+  text: ['(?i)doubt|can''t tell|unknown:|is unknown|may stop|(?<![a-z])\?(?! help)']
+  not_text: ['Every service survives the failure of any one \w+\.']
+  mentions: |
+    2 1 40s 30s 0 | 30s 10s

@@ -780,3 +780,19 @@
   run: cuts FILE --levels node,shared --failures 2
   exit: 0
   text: ['in doubt: +if ups and n3 fail: the file doesn.t say where db runs']
+
+- name: cut-off-search
+  why: "the only switch is a single point of failure, or in doubt"
+  yaml: |
+    faultline: 1
+    levels: [rack, node]
+    topology: {r1: [n1, n2], r2: [n3]}
+    shared:
+      tor1: {effect: apart, members: [r1], down: 0.01}
+    services:
+      web: {system: stateless, replicas: [n1, n2], survive: [shared]}
+  run: ["cuts", "FILE", "--failures", "1", "-l", "shared"]
+  exit: 0
+  text: ['tor1']
+  mentions: |
+    tor1 | tor1

@@ -694,3 +694,35 @@
     - 'wiki +host +\w+ +pauses: +detect +2 +min'
     - each host fails every year, for 4 h
     - host m3 fails every 30 days, for 4 h
+
+- name: dropped-doubt
+  why: "odds rests on a tiebreaker that the file lacks"
+  yaml: |
+    faultline: 1
+    levels: [site, rack, node]
+    topology: {a: {r1: [n1]}, b: {r2: [n2]}, c: [n3]}
+    domains: {node: {mtbf: 1y, mttr: 24h}}
+    services:
+      db: {system: sync-standby, failover: auto, fencing: quorum, replicas: [n1, n2], survive: [node], rto: 5m}
+  run: ["odds", "FILE"]
+  exit: 0
+  text: ['(?i)tiebreak|witness|doubt|can''t tell']
+  mentions: |
+    5.9min | 5.9min 2min 99.998% | n1 n2 | n1 24h 100% | n2 24h 100% | needs | mtbf mttr | mtbf mttr 24h
+
+- name: hidden-parent
+  why: "vm1 has rates, and they are counted"
+  yaml: |
+    faultline: 1
+    levels: [site, rack, node]
+    topology: {dc1: {r1: [s1]}, cloud: [vm1]}
+    domains:
+      node: {mtbf: 1y, mttr: 24h}
+      rack: {mtbf: 20y, mttr: 1h}
+    services:
+      b: {system: single, replicas: [vm1]}
+  run: ["odds", "FILE"]
+  exit: 0
+  not_text: ['failures of vm1']
+  mentions: |
+    24h | 24h 0 99.7% vm1 | vm1 vm1 | vm1 24h 100% | mtbf mttr | mtbf mttr 20 1h | mtbf mttr 24h

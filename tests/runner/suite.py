@@ -19,7 +19,7 @@ from .program import TESTS, Program
 from .yaml_files import read_tests
 
 # The slowest come first, so that no processor waits for another at the end.
-PATTERNS = "properties/*.py", "compat/*.py", "runner/self_test.py", "cli/**/*.yaml", "semantics/**/*.yaml"
+PATTERNS = "properties/*/*.py", "compat/*.py", "runner/self_test.py", "cli/**/*.yaml", "semantics/**/*.yaml"
 # Written examples always run. The others are sampled: cases from a generator, and those for each entry of a catalog.
 WRITTEN, GENERATED, SWEEP = LISTS = "CASES", "GENERATED", "SWEEP"
 WAITING_JOBS = 6  # for each processor

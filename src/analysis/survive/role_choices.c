@@ -2,7 +2,7 @@
  * role_choices - lists the distinct choices of a primary and its synchronous standbys, and analyzes
  * the placement with each
  *
- * tests/properties/reboots.py compares the results with trying every order of the members.
+ * tests/properties/passes/reboots.py compares the results with trying every order of the members.
  */
 #include "analysis/survive/role_choices.h"
 

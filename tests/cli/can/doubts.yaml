@@ -917,3 +917,84 @@
     - run: can needed.yaml drain dc1 --may-stop cache --pause 5m --format json
       exit: 1
       json: {answer: unknown}
+
+- name: unread-not-named
+  why: An answer that rests on an unread setting names it, as check does.
+  yaml: |
+    faultline: 1
+    levels: [zone]
+    topology: [a, b, c]
+    services:
+      db: {system: ledgerd, like: raft, rf: 1, replicas: [a, b, c]}
+  run: can FILE drain a
+  exit: 0
+  text: [without rf \(not read\)]
+
+- name: hidden-assumption
+  why: A yes that needs a setting other than the product's default must be a doubt, or at least name it.
+  yaml: |
+    faultline: 1
+    levels: [dc]
+    topology: [dc1, dc2, dc3]
+    services:
+      chat: {system: nats-jetstream, replicas: [dc1, dc2, dc3], survive: [dc]}
+  run: can FILE drain dc1
+  exit: 1
+  text: [num_replicas]
+
+- name: minio-sites-with-a-role
+  yaml: |
+    faultline: 1
+    levels: [site, node]
+    topology: {east: [e1, e2, e3, e4], west: [w1, w2, w3, w4]}
+    services:
+      s: {system: minio-site-replication, replicas: [{at: e1, role: primary}, e2, e3, e4, w1, w2, w3, w4]}
+  run: can FILE drain e2 e3 e4 w2 w3 w4
+  exit: 1
+  text: ['^no']
+
+- name: together-behind-another-service
+  why: The zone alone decides for small, which must not hide that it also does for db, with the number of copies.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [n1], b: [n2], c: [n3], d: [n4], unknown: [n5]}
+    services:
+      small: {system: etcd, replicas: [n2, n1, n5], survive: [zone]}
+      db: {system: cockroachdb, replicas: [n2, n1, n3, n4, n5], survive: [zone]}
+  steps:
+    - run: can FILE kill a
+      exit: 1
+      text: ['db .*\(1\)\(2\)', "if that is the same zone, small ", "if that is the same zone and it keeps the usual 3 copies, db "]
+    - run: whatif FILE kill a
+      text: ['db .* in doubt \(1\)\(2\)', 'small .* in doubt \(1\)(?!\()']
+    - run: check FILE
+      text: ["can't tell whether 'small' survives", "can't tell whether 'db' survives"]
+    - run: worst FILE
+      text: [how many copies db keeps]
+
+- name: together-copies-hide-nothing
+  why: With a copy on each machine, two can be on c1, and three of four are needed. The usual three copies would survive that.
+  yaml: |
+    faultline: 1
+    levels: [region, zone, node]
+    topology: {eu: {a: [a1], b: [b1], c: [c1]}}
+    services:
+      db: {system: cockroachdb, replicas: [c1, a1, b1, eu]}
+  run: can FILE isolate c1 --pause 5m
+  exit: 1
+  text: ["doesn't say where db runs"]
+
+- name: together-outage-hides-nothing
+  why: If both are down, db has stopped before the step. If only one is, the step stops it.
+  yaml: |
+    faultline: 1
+    topology: [n1, n2, n3]
+    services:
+      db: {system: etcd, replicas: [n1, n2, n3]}
+    doubts:
+      n1: {text: n1 may be down, reading: state, machines: [n1]}
+      n2: {text: n2 may be down, reading: state, machines: [n2]}
+  run: can FILE isolate n3
+  exit: 1
+  text: [n1 may be down, n2 may be down]

@@ -547,3 +547,125 @@
   run: can FILE drain c
   exit: 1
   text: ['move s2 .*\n +how: .*\n +cost of all these steps: cache then stops .*\n +instead: ']
+
+- name: keep-up-partner
+  why: "While one of a pair is drained, the other must stay up."
+  yaml: |
+    faultline: 1
+    levels: [host]
+    topology: [h1, h2, h3]
+    shared:
+      feed-a: {members: [h1, h2, h3], paired_with: feed-b}
+      feed-b: {members: [h1, h2, h3]}
+    services:
+      kv: {system: etcd, replicas: [h1, h2, h3]}
+  run: ["can", "FILE", "drain", "feed-a", "--format", "json"]
+  exit: 0
+  text: ['"keep_up":\s*\[[^\]]*feed-b']
+  mentions: ""
+
+- name: keep-up-needs
+  why: "What the remaining replicas need must stay up, too."
+  yaml: |
+    faultline: 1
+    levels: [zone, host]
+    topology: {a: [a1, a2], b: [b1, b2]}
+    services:
+      nat: {system: stateless, replicas: [a2, b2]}
+      web: {system: stateless, replicas: [a1, b1], needs: {nat: {mode: down, in: zone}}}
+  run: ["can", "FILE", "drain", "a1", "--format", "json"]
+  exit: 0
+  text: ['"keep_up":\s*\[[^\]]*b2']
+  mentions: ""
+
+- name: headroom-masked
+  why: "A single point of failure in one dependency must not hide that the drain creates another."
+  yaml: |
+    faultline: 1
+    levels: [zone, host]
+    topology: {a: [a1, a2], b: [b1, b2, b3], c: [c1]}
+    services:
+      db: {system: single, replicas: [c1]}
+      nat: {system: stateless, replicas: [a2, b2]}
+      web: {system: stateless, replicas: [a1, b1, b3], needs: {db: pass, nat: {mode: down, in: zone}}}
+  run: ["can", "FILE", "drain", "a1", "--headroom", "1"]
+  exit: 1
+  mentions: |
+    2 3 | 1 | a1 | b1 b3
+
+- name: drained-switch
+  why: "both switches would be off"
+  yaml: |
+    faultline: 1
+    levels: [rack, node]
+    topology: {r1: [n1], r2: [n2], r3: [n3]}
+    shared:
+      sw-a: {effect: apart, members: [r1, r2, r3], paired_with: sw-b}
+      sw-b: {effect: apart, members: [r1, r2, r3]}
+    services:
+      db: {system: etcd, replicas: [n1, n2, n3]}
+  run: ["can", "FILE", "drain", "sw-b", "--after", "drain sw-a"]
+  exit: 1
+  mentions: |
+    1 2 | 1 r1 | 2 r2 | 3 r3
+
+- name: cut-names-the-member
+  why: Clients of one member notice a cut link.
+  yaml: |
+    faultline: 1
+    levels: [region, zone]
+    topology: {east: [e1, e2, e3], west: [w1, w2, w3], north: [n1, n2, n3]}
+    services:
+      db: {system: etcd, replicas: [e1, w1, n1]}
+  steps:
+    - {run: can FILE cut east west, exit: 0, text: [requests to w1 fail]}
+    - {run: can FILE cut north west, exit: 0, text: ["yes"], not_text: [requests to]}
+
+- name: drained-member-cannot-lead
+  why: No caveat is about a member that is down.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+    services:
+      s: {system: keepalived, replicas: [c2, c1, a1]}
+  run: can FILE cut c2 c1 --after 'drain c1'
+  exit: 0
+  text: ["keeps running"]
+  not_text: ["lead"]
+
+- name: unused-link-has-no-pause
+  why: Nobody is cut from the leader.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+    services:
+      s: {system: mongodb, replicas: [a1, b1, c1]}
+  run: can FILE cut a2 b2
+  exit: 0
+  text: ["No service uses it"]
+  not_text: ["pause", "lead"]
+
+- name: a-second-cluster-in-shards
+  why: Standbys in another site can be a second cluster, however many shards there are.
+  yaml: |
+    faultline: 1
+    levels: [region, zone]
+    topology: {east: [e1, e2, e3], west: [w1, w2, w3], north: [n1, n2, n3]}
+    services:
+      s: {system: vault, shards: {x: &all [e1, e2, e3, {at: w1, role: standby}, {at: w2, role: standby}, {at: w3, role: standby}], y: *all}}
+  steps:
+    - {run: can FILE kill e1 e2 --pause 1m, exit: 1, text: ["second cluster"]}
+
+- name: can-lists-every-move-and-objection
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [n1, n2, n3, n4]
+    services:
+      db: {system: raft, shards: {p1: &two [n1, n2], p2: *two, p3: *two, p4: *two, p5: *two, p6: *two}}
+  run: can FILE drain n1
+  exit: 1
+  text: ['first: .* p1 ', 'p6 of db', 'how: ']
+  not_text: ['more edits']

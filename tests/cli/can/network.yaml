@@ -1,4 +1,4 @@
-# Work on links, switches and power feeds. tests/properties/partitions.py covers the catalog.
+# Work on links, switches and power feeds. tests/properties/agreement/partitions.py covers the catalog.
 
 - name: network-is-no-drain
   why: Without a quorum, both sides of DRBD become primaries.

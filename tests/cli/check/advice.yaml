@@ -248,3 +248,74 @@
   exit: 1
   text: [new writes may have only two copies]
   not_text: [disk space for three copies]
+
+- name: one-copy-gets-more-copies
+  why: More hosts can't protect a single copy. A majority needs three, and copies on several VMs of a host need a rule.
+  shell: |
+    one_copy() { # SYSTEM TOPOLOGY
+      printf 'faultline: 1\nlevels: [host, vm]\ntopology: %s\nservices:\n' "$2"
+      echo "  x: {system: $1, replicas: [v1, v2, v3, v4], replication_factor: 1, survive: {data: [host]}, may_lose: 1s}"
+    }
+    one_copy multi-master '{h1: [v1], h2: [v2], h3: [v3], h4: [v4]}' >p.yaml
+    run 1 check p.yaml
+    says "fix: set 'replication_factor: 2' for x"
+    one_copy raft '{h1: [v1], h2: [v2], h3: [v3], h4: [v4]}' >p.yaml
+    run 1 check p.yaml
+    says "fix: set 'replication_factor: 3' for x"
+    one_copy multi-master '{h1: [v1, v2], h2: [v3, v4]}' >p.yaml
+    run 1 check p.yaml
+    says "fix: set 'replication_factor: 2' and 'anti_affinity: host' for x"
+    one_copy spanner '{h1: [v1], h2: [v2], h3: [v3], h4: [v4]}' >p.yaml
+    run 1 check p.yaml
+    says 'more than one copy'
+
+- name: hook-never-offers-to-bury-a-regression
+  why: A baseline is for findings that the repository had before.
+  needs: [git]
+  shell: |
+    repository
+    bad old.yaml
+    workload StatefulSet etcd 3 etcd >app.yaml
+    commit
+    export PRE_COMMIT=1
+    run 1 check old.yaml
+    says write-baseline
+    run 1 check --kubernetes --fail-on=warning app.yaml
+    says write-baseline
+    bad p.yaml
+    run 1 check old.yaml p.yaml
+    lacks write-baseline
+    workload StatefulSet etcd 2 etcd >app.yaml
+    run 1 check --kubernetes --fail-on=warning app.yaml
+    lacks write-baseline
+    git checkout -q .
+    run 0 check --write-baseline known.yaml old.yaml
+    echo 'baseline: known.yaml' >.faultline.yaml
+    commit
+    bad new.yaml
+    git add new.yaml
+    GIT_INDEX_FILE=.git/index run 1 check new.yaml
+    lacks write-baseline
+
+- name: accepted-doubts-pass
+  why: '"can''t tell" is for doubts that nobody has accepted, and then it counts these first.'
+  needs: [git]
+  files:
+    p.yaml: |
+      faultline: 1
+      levels: [zone, node]
+      topology: {a: [a1, a2], b: [b1], c: [c1], unknown: [x1]}
+      services:
+        crowded: {system: etcd, replicas: [a1, a2, b1], survive: [zone]}
+        vague: {system: etcd, replicas: [a1, b1, x1], survive: [zone]}
+  shell: |
+    run 0 check --write-baseline all.yaml p.yaml
+    run 0 check --baseline all.yaml p.yaml
+    says '^passed anyway: 1 of 2 requirements is missed (1 is in doubt'
+    PRE_COMMIT=1 run 0 check --baseline all.yaml p.yaml
+    lacks requirement
+    grep -v 'service: vague' all.yaml >errors.yaml
+    run 1 check --baseline errors.yaml p.yaml
+    says '^failed: 1 of 2 requirements is in doubt (vague); 1 warning'
+    run 0 check --fail-on error --baseline errors.yaml p.yaml
+    says "^can't tell: 1 of 2 requirements is in doubt (vague); 1 is missed"

@@ -1169,3 +1169,67 @@
   run: check FILE
   exit: 1
   text: ['(?m)^failed:']
+
+- name: new-role-keeps-other-flags
+  why: A fix removes only the flag that gave the old role.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+    services:
+      s: {system: mongodb, w: majority, replicas: [a1, b1, {at: c1, role: arbiter, buildIndexes: true}], survive: [zone]}
+  run: check FILE -f sarif
+  exit: 1
+  text: ["role: voter, buildIndexes: true"]
+
+- name: no-advice-for-unoffered-copies
+  why: GlusterFS isn't offered four copies.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+    services:
+      s: {system: glusterfs, replication_factor: 2, replicas: [a1, a2, b1, b2], survive: [zone]}
+  run: check FILE --verbose
+  exit: 1
+  text: ["if you pick the machines by zone"]
+  not_text: ["replication_factor: 4"]
+
+- name: typo-after-quoted-text
+  why: The text has its quotes, so the key is a typo.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+    lesson: [{say: "Power fails", sya, do: kill a}]
+    services:
+      s: {replicas: [a1]}
+  run: check FILE
+  exit: 1
+  text: ["did you mean 'say'"]
+  not_text: ["quot"]
+
+- name: memorystore-in-two-regions
+  why: Its tiers don't replicate between regions.
+  yaml: |
+    faultline: 1
+    levels: [region, zone]
+    topology: {east: [e1, e2, e3], west: [w1, w2, w3], north: [n1, n2, n3]}
+    services:
+      s: {system: memorystore, tier: STANDARD_HA, replicas: [east, west], survive: [region], rpo: 1m, rto: 1h}
+  steps:
+    - {run: check FILE --fail-on=warning, exit: 1, text: [copied to the other region]}
+
+- name: no-recovery-by-hand-without-a-dependency
+  why: With too many shards to simulate, a promotion still can't end the outage of a dependency.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2]}
+    services:
+      dns: {system: stateless, replicas: [a1]}
+      s: {system: primary-standby, shards: {generate: {count: 120000, replicas: 2, spread: [zone]}}, needs: [dns], survive: {data: [zone]}, rto: 1h, rpo: 1m}
+  run: check FILE --verbose
+  exit: 1
+  text: ["stays down if zone a fails", "stale read-only"]
+  not_text: ["by hand"]

@@ -1,4 +1,4 @@
-# Where a file leaves a choice to the product, `check` does not assume the lucky one. tests/properties/reboots.py tries all systems.
+# Where a file leaves a choice to the product, `check` does not assume the lucky one. tests/properties/passes/reboots.py tries all systems.
 - name: patroni-may-choose-the-neighbor
   why: Patroni picks its synchronous standby itself (patroni/postgresql/sync.py). Steps still start from the listed primary.
   yaml: |

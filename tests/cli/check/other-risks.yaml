@@ -138,3 +138,168 @@
       vm: {system: vsphere-ha, replicas: [n1, n2, n3], survive: [zone]}
   steps:
     - {run: check FILE, exit: 0, text: ['assumes: +vm always has shared storage']}
+
+- name: check-reassures
+  why: "check must not rule out a stop where whatif and worst can't tell."
+  yaml: |
+    faultline: 1
+    levels: [zone, host]
+    topology: {a: [a1], b: [b1], unknown: [u1]}
+    services:
+      kv: {system: etcd, replicas: [a1, b1, u1]}
+  run: ["check", "FILE"]
+  exit: 0
+  text: ['(?i)doubt|can''t tell|unknown:|is unknown|may stop|(?<![a-z])\?(?! help)']
+  not_text: ['No single failure stops a service\.']
+  mentions: |
+    2s 2s | u1
+
+- name: local-write
+  why: "no active instance can write once r1 fails"
+  yaml: |
+    faultline: 1
+    levels: [dc, rack, node]
+    topology:
+      east: {r1: [c1, c2], r2: [c3, a1], r3: [a2]}
+      west: {r4: [c4], r5: [c5], r6: [c6, a3]}
+    services:
+      cass: {system: cassandra, write_consistency: LOCAL_QUORUM, read_consistency: LOCAL_ONE, replicas: [c(1..6)]}
+      ap: {system: stateless, needs: [cass], replicas: [a1, a2, {at: a3, role: standby}], failover: manual, survive: [rack]}
+  run: ["check", "FILE", "--fail-on", "warning"]
+  exit: 1
+  mentions: |
+    cass survive 1s | cass | cass | ap r1 | cass | ap | 35m ap
+
+- name: switch-kind
+  why: "A dead switch leaves its servers running, so DRBD gets two primaries. No clean pass."
+  yaml: |
+    faultline: 1
+    levels: [rack]
+    topology: [r1, r2]
+    shared:
+      sw1: {kind: switch, members: [r1]}
+      sw2: {kind: switch, members: [r2]}
+    services:
+      disk: {system: drbd, replicas: [r1, r2], survive: [shared]}
+  run: ["check", "--fail-on=warning", "FILE"]
+  exit: 1
+  mentions: |
+    disk | disk | disk shared | effect sw1 1 | disk | effect effect
+
+- name: unfed-machine
+  why: "With two unpaired feeds, no number of nodes keeps a majority."
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [n1, n2, n3]
+    shared:
+      pdu-a: {kind: power, members: [n1, n2]}
+      pdu-b: {kind: power, members: [n3]}
+    services:
+      db: {system: etcd, replicas: [n1, n2, n3], survive: [shared]}
+  run: ["check", "FILE"]
+  exit: 1
+  not_text: ['(?m)^(?!.*(pdu|power|feed|shared)).*(more node|new machine)']
+  mentions: |
+    db | db | 1 3 2 | 2 | db shared paired_with
+
+- name: never-runs-summary
+  why: "A service that can never run must not be summarized as surviving every single failure"
+  yaml: |
+    faultline: 1
+    levels: [zone]
+    topology: [a, b, c]
+    services:
+      e: {replicas: [a, b, c], quorum: 5}
+  run: ["check", "FILE"]
+  exit: 1
+  not_text: ['No single failure stops a service']
+  mentions: |
+    e 5 | 3 | e | e | e
+
+- name: local-clients-can-be-assumed
+  why: The tills of a store reach their server without the uplink.
+  yaml: |
+    faultline: 1
+    levels: [store, node]
+    topology: {s1: [n1, n2], s2: [n3]}
+    shared: {uplink: {effect: apart, members: [s1]}}
+    services:
+      tills: {system: stateless, replicas: [n1, n2], survive: [shared]}
+  run: check FILE --fail-on warning --assume tills-local-clients
+  exit: 0
+  text: [passed]
+  not_text: [FL430]
+
+- name: effect-down-settles-a-switch
+  why: It states the default, so nothing is in doubt.
+  yaml: |
+    faultline: 1
+    levels: [rack]
+    topology: [r1, r2]
+    shared:
+      sw1: {kind: ToR Switch, effect: down, members: [r1]}
+      sw2: {kind: transfer switch, members: [r2]}
+      pdu: {kind: power, members: [r1]}
+    services:
+      disk: {system: drbd, replicas: [r1, r2], survive: {writes: [shared]}}
+  run: check FILE --fail-on warning
+  exit: 0
+  text: [passed]
+
+- name: switch-without-effect-on-a-sound-design
+  why: A majority continues whether the members of a switch stop or are cut off.
+  yaml: |
+    faultline: 1
+    levels: [rack]
+    topology: [r1, r2, r3]
+    shared:
+      sw1: {kind: switch, members: [r1]}
+      sw2: {kind: router, members: [r2]}
+    services:
+      db: {system: etcd, replicas: [r1, r2, r3], survive: [shared]}
+  run: check FILE --fail-on warning
+  exit: 0
+  text: [passed]
+
+- name: own-vague-replica-in-a-mixed-requirement
+  why: The replica in dc1 may be on n2, and so on the UPS.
+  yaml: |
+    faultline: 1
+    levels: [site, node]
+    topology: {dc1: [n1, n2, n4], dc2: [n3]}
+    shared: {ups: {members: [n2]}}
+    services:
+      app: {system: stateless, replicas: [n3, dc1], survive: [shared + node]}
+  run: check FILE --fail-on warning
+  exit: 1
+  text: [can't tell]
+
+- name: vague-dependency-joins-the-fullest-rack
+  why: The replica in dc1 may be in r2, which has two others, although the first one is in r1.
+  yaml: |
+    faultline: 1
+    levels: [site, rack, node]
+    topology: {dc1: {r1: [n1], r2: [n2, n3]}, dc2: {r3: [n4]}}
+    services:
+      db: {system: etcd, replicas: [n1, n4, n2, n3, dc1]}
+      app: {system: stateless, replicas: [n1, n4], needs: [db], survive: [rack]}
+  run: check FILE --fail-on warning
+  exit: 1
+  text: [can't tell]
+
+- name: row-without-survive-keeps-its-caveat
+  why: Failing requests and an overload aren't outages, but the row must not call them harmless.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2]}
+    domains: {a3: {load: 70%}, b3: {load: 70%}}
+    services:
+      db: {system: raft, survive: [host], shards: {x: [a1, a2, b1], y: [a1, b1, c1]}}
+      app: {system: stateless, replicas: [a2, b2], needs: {db: {of: any}}}
+      web: {system: stateless, replicas: [a3, b3]}
+  run: check FILE
+  exit: 0
+  text: ['app .*some requests fail if one site fails', 'web .*overloaded if one host fails']
+  not_text: [no outage]

@@ -638,3 +638,120 @@
       exit: 0
       text: ['db', 'Stops']
       not_text: ['pauses']
+
+- name: procedures-rook-fix
+  why: Rook resets the size of a pool.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [a1, a2], b: [b1], c: [c1]}
+    services:
+      db: {system: rook, size: 2, min_size: 2, survive: [site], replicas: [a1, b1, c1]}
+  run: check FILE --verbose
+  exit: 1
+  text: ['replicated.size']
+  not_text: ['ceph osd pool set']
+
+- name: procedures-atlas-move
+  why: Atlas permits no rs.add().
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [a1, a2], b: [b1], c: [c1]}
+    services:
+      db: {system: atlas, survive: [site], replicas: [a1, a2, b1]}
+  run: check FILE --verbose
+  exit: 1
+  text: ['see: the MongoDB Atlas documentation']
+  not_text: ['rs.add']
+
+- name: procedures-move-waits
+  why: Until the new member has the data, one more failure stops writes.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [a1, a2], b: [b1], c: [c1]}
+    services:
+      db: {system: mongodb, survive: [site], replicas: [a1, a2, b1]}
+  run: check FILE --verbose
+  exit: 1
+  text: ['(?s)rs.add.*wait until.*SECONDARY.*rs.remove']
+
+- name: procedures-bad-variant
+  why: A variant is a mapping.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {a: [a1, a2], b: [b1], c: [c1]}
+    systems:
+      own: {like: raft, offers: {variants: [rook]}}
+    services:
+      db: {system: own, replicas: [a1, a2, b1]}
+  run: check FILE
+  exit: 1
+  text: [':5:\d+: .*a mapping']
+
+- name: fallback-unsaid
+  why: Advice for rpo 0 must say that semi-synchronous replication commits alone after its timeout.
+  yaml: |
+    faultline: 1
+    levels: [zone, host]
+    topology: {a: [n1], b: [n2], c: [n3], d: [n4]}
+    services:
+      db: {system: mysql-async, replicas: [n1, n2], survive: [zone], rpo: 0, rto: 1h}
+  run: check FILE
+  exit: 1
+  text: ["timeout: never"]
+
+- name: semisync-notes-its-timeout
+  yaml: |
+    faultline: 1
+    levels: [zone]
+    topology: [a, b, c]
+    services:
+      db: {system: mysql-semisync, orchestrator: false, replicas: [a, b], survive: [zone], rpo: 0, rto: 1h}
+  steps:
+    - {run: check FILE, exit: 1, text: [FL408, 'timeout: never']}
+    - {run: check FILE --format junit, exit: 1, text: ['assumes: a person needs 30 min']}
+    - {run: check FILE --format sarif, exit: 1, text: ['assumes: a person needs 30 min']}
+
+- name: resume-and-cold-start-count
+  why: A recovery by hand includes both times.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+    services:
+      p: {system: postgres-streaming, resume: 3h, replicas: [a1, b1], survive: [zone], rpo: 1m, rto: 1h}
+      q: {system: single, cold_start: 5h, replicas: [a1, {at: c1, role: backup, every: 1h}], survive: [zone], rpo: 2h, rto: 8h}
+  steps:
+    - run: check FILE
+      exit: 1
+      text: ['FL302. ''p''', 'FL302. ''q''']
+
+- name: standby-cluster-in-each-form
+  why: Whichever way the file names the cluster that it follows.
+  yaml: |
+    faultline: 1
+    levels: [region, zone]
+    topology: {east: [e1, e2, e3], west: [w1, w2, w3], north: [n1, n2, n3]}
+    services:
+      a: {system: patroni, replicas: [w1], standby_cluster: {host: e1, port: 5432}}
+      b: {system: patroni, replicas: [w1], standby_cluster.host: "e9,e1.example.org"}
+      c: {system: patroni, replicas: [w1], bootstrap: {dcs: {standby_cluster: {host: e1}}}}
+      d: {system: patroni, replicas: [w1], standby_cluster: main}
+      main: {system: patroni, replicas: [e1]}
+  steps:
+    - {run: check FILE --verbose, exit: 1, text: ["5:\\d+: error.FL028", "6:\\d+: error.FL028", "7:\\d+: error.FL028", "8:\\d+: error.FL028"]}
+
+- name: standby-cluster-of-another-file
+  why: It accepts no writes, so it can't pass for them.
+  yaml: |
+    faultline: 1
+    levels: [region, zone]
+    topology: {east: [e1, e2, e3], west: [w1, w2, w3], north: [n1, n2, n3]}
+    services:
+      db: {system: patroni, replicas: [w1, w2], needs: [etcd], standby_cluster: {host: far}, survive: {writes: [zone]}}
+      etcd: {system: etcd, replicas: [e2, w3, n2]}
+  steps:
+    - {run: check FILE --fail-on=warning, exit: 1, text: [FL028, accepts no writes]}

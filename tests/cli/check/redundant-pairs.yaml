@@ -1,4 +1,4 @@
-# Paired feeds and dead switches. tests/properties/redundant_pairs.py compares the searches.
+# Paired feeds and dead switches. tests/properties/agreement/redundant_pairs.py compares the searches.
 
 - name: dead-switch
   why: The only switch of the rack with all replicas dies. can isolate says no for the same partition.

@@ -262,3 +262,17 @@
   run: check FILE
   exit: 0
   text: ['web0, web1, .* and web16\n +pauses 6 s', 'logs +down, may lose up to 24 h', "'may lose' means"]
+
+- name: a-forecast-says-that-more-shards-would-stop
+  why: parts has already stopped in one shard, so it isn't counted again, but n3 is not harmless.
+  yaml: |
+    faultline: 1
+    levels: [host]
+    topology: [n1, n2, n3]
+    services:
+      parts: {system: etcd, shards: {one: [n1], two: [n2], three: [n3]}}
+  run: --plain FILE
+  stdin: |
+    kill n2
+  exit: 0
+  text: ['n3 \(host\): up. If it fails: parts would stop in more shards']

@@ -1,4 +1,4 @@
-# Branches that skip levels, and vague places. tests/properties/uneven_trees.py has their laws.
+# Branches that skip levels, and vague places. tests/properties/unknowns/uneven_trees.py has their laws.
 
 - name: short-branch-levels-by-name
   why: Each row of the table in the file format.

@@ -1,4 +1,4 @@
-# Requirements that would pass only because nothing checks them. See also tests/properties/passed.py.
+# Requirements that would pass only because nothing checks them. See also tests/properties/passes/passed.py.
 
 - name: rto-in-doubt-through-a-dependency
   why: Aurora's instances fail over in a minute, and what needs them waits.

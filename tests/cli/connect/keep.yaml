@@ -1,4 +1,4 @@
-# --keep saves private files. tests/properties/kept_exports.py checks what is in them.
+# --keep saves private files. tests/properties/kubernetes/kept_exports.py checks what is in them.
 
 - anchors:
     - &empty {tool: kubectl, words: get, out: {apiVersion: v1, items: [], kind: List}}

@@ -1,4 +1,4 @@
-# Exports that were clipped, cut or pasted twice. tests/properties/damaged_pastes.py tries all samples.
+# Exports that were clipped, cut or pasted twice. tests/properties/exports/damaged_pastes.py tries all samples.
 
 - name: damaged-kafka-settings
   why: A screen that clips the line of a topic hides min.insync.replicas, which is why broker-2 can't be drained.

@@ -1,4 +1,4 @@
-# A placeholder isn't a place. tests/properties/placeholders.py compares many of them with empty cells.
+# A placeholder isn't a place. tests/properties/unknowns/placeholders.py compares many of them with empty cells.
 
 - name: placeholder-in-every-row
   why: A variable in group_vars is unrendered for all hosts. The level stays, so that they may all share a hypervisor.

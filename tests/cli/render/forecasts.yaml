@@ -143,3 +143,157 @@
     - run: render FILE kill n5 --keys '/n1<Enter>'
       exit: 0
       text: ['n1 +\? ', 'would stop: +unknown']
+
+- name: details-partner
+  why: "With one of a pair dead, a service's details name the other as a failure that hurts."
+  yaml: |
+    faultline: 1
+    levels: [host]
+    topology: [h1, h2, h3]
+    shared:
+      feed-a: {members: [h1, h2, h3], paired_with: feed-b}
+      feed-b: {members: [h1, h2, h3]}
+    services:
+      kv: {system: etcd, replicas: [h1, h2, h3]}
+  run: ["render", "FILE", "kill", "feed-a", "--size", "120x40", "--panel", "shards"]
+  exit: 0
+  text: ['feed-b']
+  not_text: ['(?i)survives\s+(any|every)\s+single']
+  mentions: |
+    3 2 h1 | h1 | h2 | h3
+
+- name: worst-view-doubt
+  why: "The list of worst failures shows the doubt that worst names."
+  yaml: |
+    faultline: 1
+    levels: [zone, host]
+    topology: {a: [a1], b: [b1], unknown: [u1]}
+    services:
+      kv: {system: etcd, replicas: [a1, b1, u1]}
+  run: ["render", "FILE", "--size", "120x40", "--panel", "map", "--keys", "w"]
+  exit: 0
+  text: ['(?i)doubt|can''t tell|unknown:|is unknown|may stop|(?<![a-z])\?(?! help)']
+  mentions: |
+    1 | 1 | 4
+
+- name: tree-doubt
+  why: "The tree must not show a failure as harmless where whatif can't tell."
+  yaml: |
+    faultline: 1
+    levels: [zone]
+    topology: [a, b]
+    services:
+      pg: {system: patroni, replicas: [a, b]}
+  run: ["render", "FILE", "--size", "120x40", "--panel", "map", "--keys", "e"]
+  exit: 0
+  text: ['pg']
+  not_text: ['(?m)^[ >▾▸]+b +(zone +)?- +- +[^?\n│]*│']
+  mentions: |
+    1 2 1 30s 40s | 3 | 40s
+
+- name: move-doubt
+  why: "A move that leaves a requirement in doubt gets no yes."
+  yaml: |
+    faultline: 1
+    levels: [zone, host]
+    topology: {a: [a1, a2], b: [b1], unknown: [u1]}
+    services:
+      kv: {system: etcd, replicas: [a1, a2, u1], survive: [zone]}
+  run: ["render", "FILE", "--size", "120x40", "--panel", "replicas", "--keys", "jM"]
+  exit: 0
+  text: ['MOVING']
+  not_text: ['requirements would be met\.']
+  mentions: |
+    a1 b1 | a1 a2 b1 u1 3 2 | b1 | u1 | 1.5ms 1ms
+
+- name: overload-unranked
+  why: "The worst failures include one that overloads the survivors."
+  yaml: |
+    faultline: 1
+    levels: [host]
+    topology: [h1, h2, h3]
+    domains: {host: {load: 80%}}
+    services:
+      web: {system: stateless, replicas: [h1, h2, h3]}
+  run: ["render", "FILE", "--size", "120x40", "--panel", "map", "--keys", "w"]
+  exit: 0
+  text: ['(?i)overload|over capacity|120%']
+  mentions: |
+    h1 1 | h2 1 | h3 1 | h1 | h1
+
+- name: survives-claim
+  why: "A service's details must not claim that it survives any single failure when one stops what it needs."
+  yaml: |
+    faultline: 1
+    levels: [zone]
+    topology: [a, b, c]
+    services:
+      web: {system: stateless, replicas: [a, b, c], needs: [db]}
+      db: {system: single, replicas: [a]}
+  run: ["render", "FILE", "--size", "80x24", "--panel", "map", "--keys", "/web<Enter><Enter>"]
+  exit: 0
+  not_text: ['(?i)survives\s+(any|every)\s+single', '(?i)would hurt:\s*(none|nothing)']
+  text: ['web']
+  mentions: |
+    3 3 0 0
+
+- name: pair-unsaid
+  why: "The pane of a paired feed names its partner."
+  yaml: |
+    faultline: 1
+    levels: [rack, host]
+    topology: {r1: [n1, n2, n3]}
+    shared:
+      feed-a: {kind: power, members: [r1], paired_with: feed-b}
+      feed-b: {kind: power, members: [r1]}
+    services:
+      db: {system: etcd, replicas: [n1, n2, n3]}
+  run: ["render", "FILE", "--size", "80x24", "--panel", "map", "--keys", "/feed-a<Enter>K"]
+  exit: 0
+  text: ['partner: +feed-b, which is up']
+  mentions: |
+    r1 1 1 2 | n1 | n2 | n3 | 1 1
+
+- name: read-only-service-loses-its-reads
+  why: It has stopped already, so it isn't among those that would stop.
+  yaml: |
+    faultline: 1
+    topology: [a, b, c]
+    services:
+      db: {system: raft, write: 3, read: 2, leader: none, replicas: [a, b, c]}
+  run: render FILE kill c --panel map --keys '/b<Enter>'
+  exit: 0
+  text: ['db .* → down', 'would stop: nothing else']
+
+- name: check-says-that-it-skipped-the-caveats
+  why: The file is too large to search for overloads, so the row of web alone would look too good.
+  yaml: &too-large |
+    faultline: 1
+    levels: [host]
+    topology: [a, b, c, h1, h2]
+    domains: {h1: {load: 80%}, h2: {load: 80%}}
+    services:
+      db: {system: raft, survive: [host], shards: {generate: {count: 34000, replicas: 3, in: [a, b, c]}}}
+      web: {system: stateless, replicas: [h1, h2]}
+  run: check FILE
+  exit: 0
+  text: ['not checked: +doubts, overloads']
+
+- name: services-view-says-that-it-skipped-the-caveats
+  yaml: *too-large
+  run: render FILE --keys 6
+  exit: 0
+  text: ['not checked: +doubts, overloads']
+
+- name: present-doubt-is-no-forecast
+  why: The cache is in doubt already, and a kill of a machine that it doesn't use adds nothing to that.
+  needs: [explorer]
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1], b: [b1, b2], c: [c1, c2]}
+    services:
+      cache: {system: redis-sentinel, replicas: [c1, b1, c2]}
+  run: render FILE --size 80x24 --keys ':kill c1 c2<Enter>'
+  exit: 0
+  text: ['unknown: +cache .*sentinels', '(?m)^ +a1 +- +- ', '(?m)^ +b2 +- +- ']

@@ -1704,3 +1704,66 @@
 
          ─ start › slow n1 200ms › kill n1 ──────────────────────────────────────────────────────────────────────────
          ↑↓ choose   Enter go there   u undo   ? help   q quit
+
+- name: plan-longest-part
+  why: A wait has the name of the direct dependency, and the longest part can be further away.
+  yaml: |
+    faultline: 1
+    levels: [region, zone]
+    topology: {east: [e1, e2, e3], west: [w1, w2, w3], north: [n1, n2, n3]}
+    services:
+      db: {system: postgres-streaming, replicas: [e1, w1], operator: 45m}
+      app: {system: stateless, replicas: [e1, w1], needs: [db]}
+      dns: {system: route53, replicas: [east, west], ttl: 30m, needs: [app], survive: [region], rto: 1h}
+  steps:
+    - {run: check FILE, exit: 1, text: [stops for 1 h 18 min, "wait for app 46 min 36 s . detect 90 s . reroute 30 min", "'operator' of db .45 min"]}
+    - {run: render FILE kill east --keys W, exit: 0, text: [1 h 18 min]}
+
+- name: plan-recover-key
+  why: A takes one step after the other, and only names what that step loses.
+  yaml: |
+    faultline: 1
+    levels: [region, zone]
+    topology: {east: [e1, e2, e3], west: [w1, w2, w3], north: [n1, n2, n3]}
+    services:
+      files: {system: single, needs: [db], replicas: [e1, {at: w2, role: backup}]}
+      db: {system: postgres-streaming, replicas: [e1, w1], lag: 5s}
+  steps:
+    - {run: render FILE kill east -p replicas --keys A, exit: 0, text: ["db: promote w1. writes resume; it loses up to 5 s"]}
+    - {run: render FILE kill east -p replicas --keys AyA, exit: 0, text: ["files: restore the backup"]}
+    - {run: render FILE kill east -p replicas --keys AyAy, exit: 0, text: [LOST], not_text: [DOWN]}
+    - {run: "render FILE kill east -p replicas --keys '/files<Enter>A'", exit: 0, text: [Recover db first]}
+    - {run: "render FILE kill east then promote db then heal east then drain west -p replicas --keys '/db<Enter>A'", exit: 0, text: [it loses nothing]}
+    - {run: "render FILE kill east then promote db then heal east then drain west --keys ':promote db<Enter>'", exit: 0, text: [no acknowledged write is lost]}
+
+- name: plan-way-out-of-a-dependent
+  why: The way out includes the work on its dependency.
+  yaml: |
+    faultline: 1
+    levels: [region, zone]
+    topology: {east: [e1, e2, e3], west: [w1, w2, w3], north: [n1, n2, n3]}
+    services:
+      vault: {system: vault, replicas: [e1, e2, e3]}
+      web: {system: stateless, replicas: [e3], needs: [vault]}
+  steps:
+    - {run: "render FILE kill e1 e2 -p replicas --keys '/web<Enter><Enter>'", exit: 0, text: [vault operator unseal]}
+
+- name: pane-says-what-a-service-waits-for
+  needs: [explorer]
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [d1, w1]
+    services:
+      pg: {system: single, replicas: [d1]}
+      queue: {system: single, replicas: [d1]}
+      app1: &app {system: stateless, replicas: [w1], needs: [pg]}
+      mailer: {system: stateless, replicas: [w1], needs: [queue]}
+      app2: *app
+      app3: *app
+      app4: *app
+      app5: *app
+      app6: *app
+      app7: *app
+  run: render FILE --size 80x24 --keys '/d1<Enter>K'
+  text: ['(?i)(waiting|waits) for pg', '(?i)(waiting|waits) for queue']

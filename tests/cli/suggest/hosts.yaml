@@ -351,3 +351,16 @@
     - {run: revive FILE kill east, exit: [0, 1], text: [restore kv on w1], not_text: [kv on bucket]}
     - {run: revive FILE kill east west, exit: [0, 1], text: [restore kv on a new machine], not_text: ["(?m)^ +\\d+ +restore kv on bucket"]}
     - {run: suggest FILE, exit: 0, text: [one more region], not_text: [in bucket, to bucket]}
+
+- name: families-ignore-single-letters
+  why: The letter is a zone's, although the file names its zones otherwise.
+  yaml: |
+    faultline: 1
+    levels: [az, host]
+    topology: {use1-az1: [couch-a0, couch-a2, kafka-a1, kafka-c1], use1-az2: [kafka-b1], use1-az4: [couch-a1]}
+    services:
+      zk: {system: zookeeper, replicas: [kafka-a1, kafka-b1, kafka-c1], survive: [az]}
+  run: suggest FILE
+  exit: 0
+  text: [a new machine]
+  not_text: [to couch-a1]

@@ -924,3 +924,60 @@
         assumes:
         get one more site for db, to move 1 replica
         add an instance of cache on a new machine in site b
+
+- name: no-move-to-an-unfed-machine
+  why: n4 only seems to survive both power cuts.
+  yaml: |
+    faultline: 1
+    levels: [node]
+    topology: [n1, n2, n3, n4]
+    shared:
+      pdu-a: {kind: power, members: [n1, n2]}
+      pdu-b: {kind: power, members: [n3]}
+    services:
+      db: {system: etcd, replicas: [n1, n2, n3], survive: [shared]}
+  run: suggest FILE
+  exit: 0
+  text: [power feed]
+  not_text: [n4]
+
+- name: moves-need-a-quorum
+  why: etcd changes its members only with a majority.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+    services:
+      s: {system: etcd, replicas: [a1, a2, b1], anti_affinity: zone, survive: [zone]}
+  steps:
+    - run: suggest FILE --after 'kill a'
+      exit: [0, 1]
+      text: ['bring back its quorum']
+    - run: suggest FILE --verbose
+      exit: [0, 1]
+      text: ['etcdctl member']
+      not_text: ['bring back']
+
+- name: second-site-fix-after-a-backup
+  why: The model lists the backup last, and the edit must still find its member.
+  yaml: |
+    faultline: 1
+    levels: [region, zone]
+    topology: {east: [e1, e2, e3], west: [w1, w2, w3]}
+    services:
+      db: {system: etcd, replicas: [{at: w3, role: backup}, e1, e1, e2], survive: [zone]}
+  steps:
+    - {run: suggest FILE --format patch, exit: 0, text: ["\\[\\{at: w3, role: backup\\}, e[13], e[13], e2\\]"]}
+
+- name: plan-names-what-it-leaves-missed
+  why: files has a step of its own, and still takes 35 min too long to restore.
+  yaml: |
+    faultline: 1
+    levels: [dc, node]
+    topology: {a: [lb1, lb2, f1], b: [bk1]}
+    services:
+      lb: {system: stateless, replicas: [lb1, lb2]}
+      bugs: {system: stateless, replicas: [f1, bk1], needs: [lb], survive: [dc]}
+      files: {system: single, replicas: [f1, {at: bk1, role: backup}], every: 24h, needs: [lb], survive: [dc], rpo: 1h, rto: 4h}
+  run: suggest FILE
+  text: ["missed: +'files' stops for 4 h 35 min if dc a fails"]

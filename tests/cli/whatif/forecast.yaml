@@ -216,3 +216,31 @@
   exit: 0
   text: ['restored: 2 more \w+ accept']
   not_text: ['\(azs\)']
+
+- name: same-basis
+  why: "check passes only by assuming an unlisted dependency, so whatif names it for the same failure"
+  yaml: |
+    faultline: 1
+    levels: [az, node]
+    topology: {a: [a1], b: [b1], c: [c1]}
+    services:
+      s: {system: vsphere-ha, replicas: [a1, b1, c1], survive: [az]}
+  run: ["whatif", "FILE", "kill", "a", "--verbose"]
+  exit: 0
+  text: ['(?i)storage|datastore']
+  mentions: |
+    2 3 0 75s | 2 3 | 75s | 15s 60s
+
+- name: wide-code
+  why: "a wide erasure code is answered in seconds"
+  yaml: |
+    faultline: 1
+    levels: [rack, node]
+    topology: {r(1..4): [n(1..8)]}
+    services:
+      pool: {system: ceph-ec, k: 17, m: 3, survive: [rack], replicas: [r(1..4)/n(1..8)]}
+  run: ["whatif", "FILE", "isolate", "r1"]
+  exit: 0
+  text: ['pool']
+  mentions: |
+    15 18 | 1 r1 | 2 r2 r3 r4

@@ -121,3 +121,112 @@
   run: whatif input.yaml kill n1
   exit: 0
   text: ['16 services: .* DOWN +may lose all', 'logs .* DOWN +may lose up to 24 h']
+
+- name: damage-shared-reason-is-said-once
+  why: Five databases lose their primary in the same way.
+  yaml: |
+    faultline: 1
+    levels: [site, host]
+    topology: {main: ["m(1..5)"], dr: ["d(1..5)"]}
+    services:
+      orders: {system: postgres-streaming, replicas: [m1, d1]}
+      users: {system: postgres-streaming, replicas: [m2, d2]}
+      stock: {system: postgres-streaming, replicas: [m3, d3]}
+      billing: {system: postgres-streaming, replicas: [m4, d4]}
+      search: {system: postgres-streaming, replicas: [m5, d5]}
+  steps:
+    - run: whatif case.yaml kill main
+      exit: 0
+      text: ['or, if main never returns', 'loses up to 1 s']
+      not_text: ['acknowledged writes[\s\S]*acknowledged writes', 'bring back[\s\S]*bring back']
+      stdout: |
+        outage: if main fails, all 5 services stop; 5 may lose data.
+
+          Service  Quorum      Now              Data
+          orders   no primary  STALE READ-ONLY  may lose up to 1 s
+          users    no primary  STALE READ-ONLY  may lose up to 1 s
+          stock    no primary  STALE READ-ONLY  may lose up to 1 s
+          billing  no primary  STALE READ-ONLY  may lose up to 1 s
+          search   no primary  STALE READ-ONLY  may lose up to 1 s
+
+          way out:  bring back main
+                    or, if main never returns:
+                    orders   promote d1 (loses up to 1 s, takes 31 min 30 s)
+                    users    promote d2 (loses up to 1 s, takes 31 min 30 s)
+                    stock    promote d3 (loses up to 1 s, takes 31 min 30 s)
+                    billing  promote d4 (loses up to 1 s, takes 31 min 30 s)
+                    search   promote d5 (loses up to 1 s, takes 31 min 30 s)
+          more:     'faultline revive' has the recovery plan and its precautions
+
+- name: damage-recoveries-on-new-machines
+  why: Two services need the same kind of step, and one of them has no machine for it.
+  yaml: |
+    faultline: 1
+    levels: [site, node]
+    topology: {main: [m1, m2], dr: [d1]}
+    services:
+      web: {system: stateless, replicas: [m1]}
+      api: {system: stateless, replicas: [m2], apart_from: {web: node}}
+  steps:
+    - run: whatif case.yaml kill main
+      exit: 0
+      text: ['web +redeploy it on d1', 'api +redeploy it on a new machine']
+
+- name: damage-deciding-assumptions-are-never-cut
+  why: Kafka would stop without its first assumption, and lose writes without its second.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {za: [a1], zb: [b1], zc: [c1]}
+    services:
+      zk: {system: zookeeper, replicas: [a1, b1, c1]}
+      events: {system: kafka, replication_factor: 3, replicas: [a1, b1, c1], needs: {zk: freeze}}
+      docs: {system: mongodb, replicas: [a1, b1, c1]}
+  steps:
+    - run: whatif case.yaml kill za
+      exit: 0
+      text: ['for events, .*acks=all', 'for docs, writes wait for a majority']
+    - run: can case.yaml kill za --pause 1m
+      text: ['for events, .*acks=all', 'for docs, writes wait for a majority']
+
+- name: long-table-names-a-service-that-cannot-fail-over
+  why: Past ten rows, the healthy services are counted. One without its sentinels runs, but isn't healthy.
+  files:
+    many.yaml: |
+      faultline: 1
+      levels: [host]
+      topology: [r1, r2, r3, s1, s2, s3]
+      services:
+        sentinels: {system: redis-sentinels, replicas: [s1, s2, s3]}
+        cache: {system: redis-sentinel, replicas: [r1, r2, r3], needs: {sentinels: freeze}}
+  steps:
+    - shell: |
+        for i in $(seq 12); do echo "  web$i: {system: stateless, replicas: [r1, s1]}"; done >> many.yaml
+    - run: whatif many.yaml kill s1 s2
+      exit: 0
+      text: ["\\n  cache +primary up \\+ 2 +can't fail over", '12 others keep running']
+
+- name: cut-off-instances-count-those-outside
+  why: Only the isolated side has a running instance. One that is drained doesn't count.
+  yaml: |
+    faultline: 1
+    levels: [zone, host]
+    topology: {a: [a1, a2], b: [b1, b2]}
+    services:
+      web: {system: stateless, replicas: [a1, b1]}
+  run: whatif FILE drain b1 then isolate a
+  exit: 0
+  text: ['web +1 of 2 on side 1 +CUT OFF']
+
+- name: instances-with-a-cut-off-dependency-only-work-inside
+  why: The instance outside is up, but can't serve. A stateless service has no primary and no quorum.
+  yaml: |
+    faultline: 1
+    levels: [zone, host]
+    topology: {a: [a1, a2], b: [b1, b2]}
+    services:
+      db: {system: single, replicas: [a2]}
+      web: {system: stateless, replicas: [a1, b1], needs: [db]}
+  run: whatif FILE isolate a
+  exit: 0
+  text: ['web +1 of 2 on side 1 +CUT OFF']

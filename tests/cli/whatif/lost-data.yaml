@@ -1,4 +1,4 @@
-# What a kill loses, in whatif and on the Map. tests/properties/lost_data.py has the law.
+# What a kill loses, in whatif and on the Map. tests/properties/views/lost_data.py has the law.
 
 - name: lost-bytes
   why: Eight shards of 50 GB have no copy left.

@@ -1,6 +1,6 @@
 /*
  * Compares where `apart_from` lets a replica go with trying each pair of machines, and checks
- * locations that aren't known. tests/properties/anti_affinity.py compares the findings.
+ * locations that aren't known. tests/properties/passes/anti_affinity.py compares the findings.
  */
 #include <setjmp.h>
 #include <stdarg.h>

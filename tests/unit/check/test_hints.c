@@ -1,7 +1,7 @@
 /*
  * Tests the hint of each finding: after changing the file accordingly, the finding must be gone.
  *
- * For the adviser's advice, a row only says which it chooses. tests/properties/advice.py follows it.
+ * For the adviser's advice, a row only says which it chooses. tests/properties/fixes/advice.py follows it.
  */
 #include <setjmp.h>
 #include <stdarg.h>

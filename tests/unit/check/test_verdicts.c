@@ -308,7 +308,7 @@ static void compare_service(const struct checked_estate *c, uint32_t service, st
 		if (x.of[item] == ANSWER_MISSED && status != REQUIREMENT_MISSED &&
 		    !(status == REQUIREMENT_UNCERTAIN && has_finding(c, service, BROKEN_CODES)))
 			fail_item(c, service, item, "it is missed");
-		/* tests/properties/reboots.py tries the other roles */
+		/* tests/properties/passes/reboots.py tries the other roles */
 		if (x.of[item] == ANSWER_MET && status == REQUIREMENT_MISSED &&
 		    !requirement_result_of(&c->results, service, item)->is_with_other_roles)
 			fail_item(c, service, item, "nothing misses it");

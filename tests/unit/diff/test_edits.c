@@ -304,7 +304,7 @@ static bool has_more_failures(const struct slow_count *x, int64_t least, int64_t
 	return false;
 }
 
-/* Growth and spreading have rules of their own, which tests/cli/diff-each-failure.yaml covers. */
+/* Growth and spreading have rules of their own, which tests/cli/diff/each-failure.yaml covers. */
 static bool may_grow_or_spread(const struct slow_count *x)
 {
 	const struct diff *d = x->c->files.diff;

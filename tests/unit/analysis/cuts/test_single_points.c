@@ -85,7 +85,7 @@ static void compare_with_failures(const struct analysed *f, uint64_t seed)
 	uint32_t nplaces = f->model->ndomains + f->model->nshared;
 	uint32_t *stopped = xcalloc(nplaces, sizeof(*stopped));
 	uint32_t *listed = xcalloc(nplaces, sizeof(*listed));
-	bool has_other_roles = false; /* tests/properties/design_events.py tries those */
+	bool has_other_roles = false; /* tests/properties/diff/design_events.py tries those */
 	struct single_points points;
 
 	single_points_find(f->analysis, UINT32_MAX, &points);
