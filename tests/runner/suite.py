@@ -49,11 +49,7 @@ class Entry:
 
 
 def _import(path: Path) -> ModuleType:
-    if path.parent.name == __package__:
-        return importlib.import_module(f"{__package__}.{path.stem}")
-    if str(path.parent) not in sys.path:
-        sys.path.append(str(path.parent))
-    return importlib.import_module(path.stem)
+    return importlib.import_module(".".join(path.relative_to(TESTS).with_suffix("").parts))
 
 
 def _read(path: Path) -> list[Entry]:

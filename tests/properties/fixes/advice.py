@@ -1,6 +1,5 @@
 """Follows every piece of advice for random placements of each built-in system, and asks the same question again.
 
-The edits are made here, on a description of the file, so the program's rewriter takes no part in them.
 ADVICE_SEEDS=FIRST-LAST plays other placements.
 """
 import copy
@@ -8,155 +7,18 @@ import functools
 import json
 import os
 import random
-import re
-import zlib
 from collections import Counter
-from dataclasses import dataclass
-from pathlib import Path
 from typing import Any
 
+from properties.fixes.placements import LEVELS, PADDING, SYSTEMS, Json, Mix, Placement, random_placement, require
 from runner.program import Miss, Program
 
 FILE = "random.yaml"
-SYSTEMS = sorted(path.stem for path in (Path(__file__).parents[3] / "src/systems").glob("*.yaml")
-                 if any(line.startswith("about:") for line in path.read_text(encoding="utf-8").splitlines()))
-SYSTEMS.remove("external")  # it belongs to someone else
-# Two instances in one zone are on two of its machines, and the program only proposes that for a service without data or votes.
-WITHOUT_DATA = {path.stem for path in (Path(__file__).parents[3] / "src/systems").glob("*.yaml")
-                if re.search(r"(?m)^data_in: none", path.read_text(encoding="utf-8"))}
-LEVELS = ["region", "az", "node"]
-PADDING = "# A large file is changed in memory, without its text.\n" * 700
 BEYOND_PRODUCT = "FL437"
-
-Json = dict[str, Any]
-
-
-# ---- a placement, and edits of it ----
-
-@dataclass
-class Placement:
-    topology: Json
-    settings: dict[str, dict[str, str]]  # of each service, as YAML
-    shards: dict[str, dict[str, list[Json]]]  # the members of each shard of each service
-    padding: str
-
-    def text(self) -> str:
-        lines = ["faultline: 1", f"levels: {LEVELS}", f"topology: {json.dumps(self.topology)}", "services:"]
-        for name, shards in self.shards.items():
-            members = {"replicas": json.dumps(shards[name])} if name in shards else {"shards": json.dumps(shards)}
-            lines += [f"  {name}:"] + [f"    {key}: {value}" for key, value in (members | self.settings[name]).items()]
-        return "\n".join(lines) + "\n" + self.padding
-
-    def domains(self, level: str) -> list[str]:
-        found = [("", self.topology)]
-        for _ in range(LEVELS.index(level) + 1):
-            found = [(f"{path}/{name}", inner) for path, children in found for name, inner in children.items()]
-        without_zone = [f"/{region}/{name}" for region, inner in self.topology.items() for name in inner if "-vm" in name]
-        return [path for path, _ in found if path not in without_zone] + (without_zone if level == "node" else [])
-
-    def add_domain(self, parent: str) -> str:
-        children = self.topology
-        for name in filter(None, parent.split("/")):
-            children = children[name]
-        name = f"new{len(json.dumps(self.topology))}"
-        children[name] = {}
-        return f"{parent}/{name}"
-
-    def add_branch(self, parent: str) -> None:
-        path = self.add_domain(parent)
-        for _ in range(3 if path.count("/") < len(LEVELS) else 0):
-            self.add_branch(path)
-
-    def apply(self, edit: Json, moved: set[int]) -> None:
-        """`moved` has the IDs of the members that earlier edits have moved, perhaps to where this one starts."""
-        if edit["do"] == "add-service":
-            system, names = re.fullmatch(r"\{system: (.*), replicas: \[(.*)\]\}", edit["value"]).groups()
-            paths = {path.rsplit("/", 1)[1]: path for level in LEVELS for path in self.domains(level)}
-            self.settings[edit["service"]] = {"system": system}
-            self.shards[edit["service"]] = {edit["service"]: [{"at": paths[name]} for name in names.split(", ")]}
-            return
-        if edit["do"] == "unset":
-            del self.settings[edit["service"]][edit["key"]]
-            return
-        if edit["do"] == "set":
-            self.settings[edit["service"]].pop(edit.get("replaces", ""), None)
-            self.settings[edit["service"]][edit["key"]] = edit["value"]
-            return
-        require(edit["shard"] in self.shards[edit["service"]], "the file has no such shard", edit)
-        members = self.shards[edit["service"]][edit["shard"]]
-        if edit["do"] == "remove":
-            members.remove(next(member for member in members if member["at"] == edit["from"]))
-            return
-        require("/mail-" not in (edit.get("to") or "") or edit.get("role") in ("backup", "arbiter", "witness")
-                or any("orders-db" not in member["at"] for shard in self.shards[edit["service"]].values() for member in shard),
-                "that host has another job", edit)
-        to = edit.get("to") or self.add_domain(edit["new_machine_in"])
-        if edit["do"] == "add":
-            can_have_several = to not in self.domains("node") and self.settings[edit["service"]]["system"] in WITHOUT_DATA
-            require(can_have_several or all(member["at"] != to for member in members), "that replica is there already", edit)
-            members.append({"at": to} | ({"role": edit["role"]} if "role" in edit else {}))
-            return
-        found = [member for member in members if member["at"] == edit["from"]]
-        require(found, "the file has no such replica", edit)
-        found.sort(key=lambda member: id(member) in moved)
-        moved.add(id(found[0]))
-        found[0].update({"role": edit["role"]} if edit["do"] == "role" else {"at": to})
-
-    def after(self, edits: list[Json]) -> "Placement":
-        changed = copy.deepcopy(self)
-        moved: set[int] = set()
-        for edit in edits:
-            changed.apply(edit, moved)
-        return changed
-
-
-def random_requirements(rng: random.Random) -> dict[str, str]:
-    found = {"survive": rng.choice(["node", "az", "az", "az", "region", "2 node", "{writes: az}", "{data: az}"])}
-    for key, values in ("rto", ["20s", "5m"]), ("rpo", ["0s", "1m"]), ("spread", ["az", "{az: 2}"]):
-        if rng.random() < 0.2:
-            found[key] = rng.choice(values)
-    return found
-
-
-def give_hosts_jobs(placement: Placement) -> None:
-    """Gives the machines long names. One in each zone has another job, and comes first."""
-    for region, zones in placement.topology.items():
-        for zone in (zone for zone in zones if "-vm" not in zone):
-            names = {old: f"orders-db-prod-{old[-1]}.{zone}.example.net" for old in zones[zone]}
-            zones[zone] = {name: {} for name in (f"mail-relay-1.{zone}.example.net", *names.values())}
-            paths = {f"/{region}/{zone}/{old}": f"/{region}/{zone}/{new}" for old, new in names.items()}
-            for member in (member for shards in placement.shards.values() for members in shards.values() for member in members):
-                member["at"] = paths.get(member["at"], member["at"])
-
-
-def random_placement(rng: random.Random, system: str) -> Placement:
-    topology: Json = {region: {region + az: {f"{region}{az}{i}": {} for i in (1, 2, 3)} for az in "abc"[:rng.choice([2, 3, 3])]}
-                      for region in ["us", "eu", "ap"][:rng.randint(1, 3)]}
-    if len(topology.get("eu", {})) == 2:  # a short branch
-        topology["eu"] = {f"eu-vm{i}": {} for i in (1, 2, 3)}
-    placement = Placement(topology, {}, {}, PADDING if rng.random() < 0.2 else "")
-
-    def members(level: str, n: int) -> list[Json]:
-        places = sorted(placement.domains(level), key=lambda path: "-vm" not in path)[:rng.choice([4, 6, 9, 27])]
-        return [{"at": place} for place in rng.sample(places, min(n, len(places)))]
-
-    level, n = rng.choice(["node"] * 5 + ["az", "region"]), rng.choice([1, 2, 2, 3, 3, 3, 4, 5])
-    placement.shards["db"] = {name: members(level, n) for name in rng.choice([["db"]] * 5 + [["p0", "p1"]])}
-    placement.settings["db"] = {"system": system} | random_requirements(rng)
-    if rng.random() < 0.4:
-        placement.shards["app"] = {"app": members("node", 3)}
-        placement.settings["app"] = {"system": "stateless", "needs": "[db]"} | random_requirements(rng)
-    if zlib.crc32(placement.text().encode()) % 4 == 0:
-        give_hosts_jobs(placement)
-    return placement
+ONE_SYSTEM = Mix(["stateless"], (1, 2), regions=(1, 2, 3), needs=1, is_odd=True)  # it comes first, and an app may need it
 
 
 # ---- asking ----
-
-def require(holds: object, what: str, advice: object) -> None:
-    if not holds:
-        raise Miss(f"{what}: {json.dumps(advice)}")
-
 
 @functools.lru_cache(64)  # many findings have the same advice
 def ask(program: Program, text: str, command: str, *arguments: str, form: str = "json") -> Any:
@@ -297,7 +159,7 @@ class Trial:
 
     def find_placement(self, program: Program, rng: random.Random) -> tuple[Placement, list[Json]]:
         for _ in range(100):
-            placement = random_placement(rng, self.system)
+            placement = random_placement(rng, ONE_SYSTEM, self.system)
             findings = findings_of(program, placement.text())
             if not any(map(is_invalid, findings)) and any(finding.get("advice") for finding in findings):
                 return placement, findings

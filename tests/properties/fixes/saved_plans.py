@@ -1,14 +1,38 @@
-"""What `suggest --write` saves, in files as people write them, and what it leaves alone."""
+"""The laws of the plan that `suggest --write`, `suggest --survive` and the explorer's `S` save, in files as people write them.
+
+Both hooks pass after it, it keeps the comments, it changes only what it shows, and all three ways lead to the same file.
+"""
+import json
 import os
 import random
 import re
+from dataclasses import replace
 from pathlib import Path
 
-from runner.program import Miss, Program, seeds
+import yaml
+
+from properties.fixes.placements import Mix, as_written, random_placement
+from runner.program import TOP, Miss, Program, seeds
 
 HEAD = "faultline: 1\nlevels: [region, zone]\ntopology: {east: [a, b, c], west: [x, y, z]}  # two sites\n"
-SYSTEMS = ["postgres-streaming", "primary-standby", "etcd", "single", "stateless", "redis", "mysql", "mongodb", "postgres-sync", "kafka"]
 FAST = "survive: [zone], rpo: 1m, rto: 5m"
+ANSWER_TO_ENTER = r"\d+ edits? made|\S+: .*Type save to save|There is no edit"  # it names a single edit instead of counting it
+# Each service of STRICT has requirements, and most of LOOSE only get them from --survive.
+STRICT = Mix(["postgres-streaming", "primary-standby", "etcd", "single", "stateless", "redis", "mysql", "mongodb", "postgres-sync", "kafka"], (1, 3),
+             lambda rng: {"survive": rng.choice(["[az]", "[az]", "[region]"]),
+                          **rng.choice([{}, {"rto": "1h"}, {"rpo": "1m", "rto": "5m"}, {"rpo": "24h", "rto": "8h"}])}, regions=[2], is_crowded=True)
+LOOSE = Mix(["etcd", "zookeeper", "stateless", "stateless", "postgres-streaming", "primary-standby", "patroni", "redis", "mongodb", "single", "galera"], (1, 4),
+            lambda rng: rng.choice([{}, {}, {}, {"survive": "[node]"}, {"survive": "[az]"}, {"anti_affinity": "az"}, {"may_lose": "all"},
+                                    {"rto": "1h", "rpo": "1m"}]), regions=[2], needs=0.5)
+FOR_REGIONS = replace(LOOSE, requirements=lambda rng: rng.choice(
+    [{"survive": "[region]"}, {"survive": "[region]", "rto": "{region: 1h}", "rpo": "{region: 1m}"}, {}]))
+ONE_EDIT = """faultline: 1
+levels: [zone, host]
+topology: {a: [a1, a2, a3, a4, a5], b: [b1, b2, b3, b4], c: [c1, c2, c3, c4]}
+services:
+  s0: {system: stateless, replicas: [a4, a5], survive: [zone]}  # about s0
+  s1: {system: single, replicas: [a2]}  # about s1
+"""
 
 
 def require(holds, what):
@@ -20,19 +44,12 @@ def read(program, name="f.yaml"):
     return Path(program.folder, name).read_bytes().decode()
 
 
-def random_service(rng, name, earlier):
-    keys = {"system": rng.choice(SYSTEMS), "replicas": f"[{', '.join(rng.choices('aabbc', k=rng.randint(1, 3)))}]",
-            "survive": rng.choice(["[zone]", "[zone]", "[region]"]),
-            **rng.choice([{}, {"rto": "1h"}, {"rpo": "1m", "rto": "5m"}, {"rpo": "24h", "rto": "8h"}])}
-    if keys["system"] in SYSTEMS[:2] and rng.random() < .5:
-        keys["lag"] = "5s"
-    if earlier and rng.random() < .3:
-        keys["needs"] = f"[{rng.choice(earlier)}]"
-    pairs = rng.sample([f"{key}: {value}" for key, value in keys.items()], len(keys))
-    if rng.random() < .5:
-        return f"  {name}: {{{', '.join(pairs)}}}  # about {name}\n"
-    return f"  {name}:\n" + "".join(f"    {pair}{rng.choice(['', f'  # {name} {i}'])}\n" for i, pair in enumerate(pairs))
+def random_file(seed, mix=LOOSE, with_anchors=False):
+    rng = random.Random(seed)
+    return as_written(rng, random_placement(rng, mix), with_anchors)
 
+
+# ---- what --write saves ----
 
 def numbered_steps(text):
     return {int(number): step for number, step in re.findall(r"(?m)^ +(\d+)  \S+ +(.*)", text)}
@@ -46,8 +63,11 @@ class AnyDesign:
 
     def check(self, program: Program) -> None:
         rng = random.Random(self.seed)
-        names = [f"s{i}" for i in range(rng.randint(1, 3))]
-        old = HEAD + "services:\n" + "".join(random_service(rng, name, names[:i]) for i, name in enumerate(names))
+        placement = random_placement(rng, STRICT)
+        for settings in placement.settings.values():
+            if settings["system"] in STRICT.systems[:2] and rng.random() < .5:
+                settings["lag"] = "5s"
+        old = as_written(rng, placement)
         old = old.replace("\n", rng.choice(["\n", "\n", "\r\n"]))
         program.write("old.yaml", old)
         program.write("f.yaml", old)
@@ -125,6 +145,169 @@ class Includes:
         require(all("# planned: move" in read(program, name) for name in files), "a file lacks its move")
 
 
+# ---- three ways to the same plan ----
+
+def services_of(text):
+    return yaml.safe_load(text)["services"]
+
+
+def problems(program, name):
+    findings = json.loads(program.run("check", name, "--format", "json").out)["files"][0]["diagnostics"]
+    return {(f["code"], f.get("service")) for f in findings if f["severity"] != "note"}
+
+
+def without_crossing(step):
+    return re.sub(r" \(\S+ to \S+\)$", "", step)
+
+
+def listed_steps(text):
+    return [without_crossing(step) for step in re.findall(r"(?m)^ +\d+  \S+ +(.*)", text)]
+
+
+def marked_steps(text):
+    return sorted(re.findall(r"# planned: (.*?) \(step \d+\)", re.sub(r"\n *#     ", " ", text)))
+
+
+def names(text):
+    return set(re.findall(r"[\w-]+", text))
+
+
+def check_saved(program, old, shown):
+    """Checks new.yaml. `shown` is the text that has announced its edits."""
+    new = read(program, "new.yaml")
+    program.transcript += old + new
+    require(not program.run("diff", "old.yaml", "new.yaml").status, "diff refuses it")
+    require(not problems(program, "new.yaml") - problems(program, "old.yaml"), "check has a new error or warning")
+    require(set(re.findall("#.*", old)) <= set(re.findall("#.*", new)), "a comment is lost")
+    before, after = services_of(old), services_of(new)
+    require({name for name in after if after[name] != before.get(name)} <= names(shown), "it changes a service that it doesn't name")
+    return new
+
+
+def save_with_command(program, old, *options):
+    program.write("new.yaml", old)
+    answer = program.run("suggest", "new.yaml", *options, "--write")
+    require(answer.status == 0, "it fails")
+    saved = answer.out.partition("Left to do:")[0]
+    return check_saved(program, old, saved), listed_steps(saved)
+
+
+def save_with_explorer(program, old, *steps):
+    """Returns the file after S, Enter and saving, and the edits that S has shown."""
+    program.write("new.yaml", old)
+    screen = program.run("explore", "--plain", "--no-journal", "new.yaml", stdin="\n".join([*steps, "suggest", "enter", "save", "y", ""])).out
+    plan = re.split(rf"\n(?:Not fixed|Fixed for this failure|Left to you|Later, by hand|{ANSWER_TO_ENTER})", screen.partition("Plan. What should change?\n")[2])[0]
+    edits = [without_crossing(line) for line in plan.splitlines()[1:] if not re.match(r"\w+: ", line)]
+    new = check_saved(program, old, "\n".join(edits))
+    require(marked_steps(new) == sorted(edit for edit in edits if "to the 'survive' of" not in edit), "Enter applies other edits than S shows")
+    return new
+
+
+def needed_by(services, name):
+    return {name}.union(*(needed_by(services, other) for other in services[name].get("needs", [])))
+
+
+class Plans:
+    is_compared = False
+    why = "A plan is saved as it is shown, passes both hooks, and changes nothing for a service that it leaves out."
+
+    def __init__(self, name, text, level, domain, with_needs=True):
+        self.name, self.text, self.level, self.domain, self.with_needs = f"edit-plan-{name}", text, level, domain, with_needs
+
+    def check(self, program: Program) -> None:
+        old = self.text()
+        program.write("old.yaml", old)
+        own, _ = save_with_command(program, old)
+        require(services_of(save_with_explorer(program, old)) == services_of(own), "S saves another plan than --write")
+        preview = program.run("suggest", "old.yaml", "--survive", self.level).out
+        asked = json.loads(program.run("suggest", "old.yaml", "--survive", self.level, "--format", "json").out)["survive"]
+        new, steps = save_with_command(program, old, "--survive", self.level)
+        require(listed_steps(preview)[:len(steps)] == steps, "--write saves another plan than the preview")
+        self.check_left_out(services_of(old), services_of(new), asked)
+        after_failure = save_with_explorer(program, old, f"kill {self.domain}")
+        if self.requirements(after_failure) == self.requirements(new) and not problems(program, "old.yaml") and all(a["added"] for a in asked):
+            require(services_of(after_failure) == services_of(new), "S saves another plan than --survive")
+
+    @staticmethod
+    def requirements(text):
+        return {name: keys.get("survive") for name, keys in services_of(text).items()}
+
+    def check_left_out(self, before, after, asked):
+        for answer in asked:
+            require(answer["added"] == (after[answer["service"]].get("survive") != before[answer["service"]].get("survive")), "`added` is wrong")
+        if not self.with_needs:
+            return
+        left_out = {answer["service"] for answer in asked if "lacks" in answer}
+        served = {answer["service"] for answer in asked} - left_out | {name for name in before if set(before[name]) - {"system", "replicas", "needs"}}
+        for name in left_out.difference(*(needed_by(after, other) for other in served)):
+            require(after[name] == before[name], f"{name} is changed, and then left out")
+
+
+class Judge:
+    is_compared = False
+    why = "--survive names exactly the services for which `check` finds the requirement missed or in doubt."
+
+    def __init__(self, seed):
+        self.name, self.seed = f"edit-plan-judge-{seed}", seed
+
+    def check(self, program: Program) -> None:
+        placement = yaml.safe_load(random_file(self.seed, FOR_REGIONS))
+        program.write("f.yaml", yaml.safe_dump(json.loads(json.dumps(placement)), sort_keys=False))
+        asked = json.loads(program.run("suggest", "f.yaml", "--survive", "az", "--format", "json").out)["survive"]
+        placement["services"] = {name: {**keys, "survive": [*keys.get("survive", []), "az"]} for name, keys in placement["services"].items()}
+        program.write("f.yaml", yaml.safe_dump(json.loads(json.dumps(placement)), sort_keys=False))
+        findings = json.loads(program.run("check", "f.yaml", "--format", "json").out)["files"][0]["diagnostics"]
+        harmed = {f["service"] for f in findings if f["severity"] == "error" and f.get("requirement") == "az"}
+        named = {answer["service"] for answer in asked}
+        require(harmed <= named, f"it overlooks {harmed - named}")
+        require(not named or any(f["severity"] != "note" for f in findings), "it names services that pass")
+
+
+class Fleet:
+    is_compared = False
+    why = "Services that are alike share one search. The slow twin plans for each of them alone."
+
+    def __init__(self, seed):
+        self.name, self.seed = f"edit-plan-fleet-{seed}", seed
+
+    def check(self, program: Program) -> None:
+        rng = random.Random(self.seed)
+        zones = "abc"[:rng.choice([2, 3, 3])]
+        kinds = [(rng.choice(LOOSE.systems), rng.randint(1, 3), rng.choice(["", "", ", may_lose: all", ", rto: 1h, rpo: 1m"])) for _ in range(2)]
+        old = "faultline: 1\nlevels: [zone, host]\ntopology:\n" + "".join(f"  {zone}: [{zone}(1..40)]\n" for zone in zones) + "services:\n"
+        for i in range(7):
+            system, size, keys = rng.choice(kinds)
+            hosts = [f"{zone}{3 * i + k + 1}" for k, zone in enumerate(rng.choices("aab", k=size))]
+            old += f"  s{i}: {{system: {system}, replicas: [{', '.join(hosts)}]{keys}}}\n"
+        program.write("old.yaml", old)
+        together = self.fixed(program)
+        alone = set().union(*(self.fixed(program, "--service", name) for name in services_of(old)))
+        require(together == alone, f"together, it fixes {sorted(together)}, and alone {sorted(alone)}")
+        save_with_command(program, old, "--survive", "zone")
+
+    @staticmethod
+    def fixed(program, *options):
+        asked = json.loads(program.run("suggest", "old.yaml", "--survive", "zone", "--format", "json", *options).out)["survive"]
+        return {answer["service"] for answer in asked if answer["added"]}
+
+
+class ManagedFleet(Fleet):
+    why = "Managed databases and services with a few shards share a search, too, so that a small allowance is enough for many."
+
+    def check(self, program: Program) -> None:
+        rng = random.Random(self.seed)
+        old = "faultline: 1\nlevels: [region, zone, host]\ntopology:\n  eu:\n" + "".join(f"    {zone}: [{zone}(1..60)]\n" for zone in "abc") + "services:\n"
+        for i in range(1, 16):
+            zone = rng.choice("abc")
+            old += f"  db{i}: {{system: rds, replicas: [{zone}]}}\n"
+            old += f"  docs{i}: {{system: mongodb, shards: {{p: [{zone}{i}], q: [{zone}{i + 20}]}}}}\n"
+        program.write("old.yaml", old)
+        answer = program.run("suggest", "old.yaml", "--survive", "zone", "--format", "json", variables={"FAULTLINE_WORK_DIVISOR": "20"})
+        left = [asked["service"] for asked in json.loads(answer.out)["survive"] if not asked["added"]]
+        require(not left, f"it leaves out {left}")
+        save_with_command(program, old, "--survive", "zone")
+
+
 CASES = [
     Example("listed-coordinator", "A store of the file is used.",
             f"dcs: {{system: etcd, replicas: [a, b, c]}}, db: {{system: postgres-streaming, replicas: [a, b], {FAST}}}", r"needs: \[dcs\], "),
@@ -151,5 +334,10 @@ CASES = [
     Example("accepted-risk", "A requirement is never lowered.", "db: {system: multi-master, replicas: [a, b], survive: [zone]}", None),
     CostsOfMoves(),
     Includes(),
+    Plans("demo", (TOP / "topologies/demo.yaml").read_text, "az", "zone-a", with_needs=False), Plans("one-edit", lambda: ONE_EDIT, "zone", "a"),
+    Fleet(1), ManagedFleet(2), Judge(1),
 ]
-GENERATED = [AnyDesign(seed) for seed in seeds(200)]
+GENERATED = [AnyDesign(seed) for seed in seeds(200)] + [case for seed in seeds(60) for case in (
+    Plans(seed, lambda seed=seed: random_file(seed), "az", "usa"),
+    Plans(f"anchors-{seed}", lambda seed=seed: random_file(seed, with_anchors=True), "az", "usa"),
+    Judge(seed + 1000))] + [Fleet(seed + 1000) for seed in seeds(20)]

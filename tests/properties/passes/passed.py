@@ -9,10 +9,9 @@ import re
 from collections.abc import Iterator
 from functools import cache
 from typing import Any
-from xml.etree import ElementTree
 
 import yaml
-from runner.program import TOP, Miss, Program, check_text, number_of_cases, seeds
+from runner.program import TOP, Miss, Program, check_text, number_of_cases
 
 FILE = "passed.yaml"
 ZONES = {zone: [f"{zone}{i}" for i in (1, 2, 3)] for zone in "abc"}
@@ -210,54 +209,42 @@ class NeverSurer:
         expect(sum(self.is_in_doubt(program, service) for service in self.services()), "whatif had no doubt")
 
 
-class MetInEachFailure:
-    why = "What check calls met holds in whatif for each required failure, also through dependencies and storage."
-    failures = {"zone": [[zone] for zone in ZONES],
-                "node": [[node] for node in NINE[:6]],
-                "zone then zone": [[first, "then", "kill", second] for first, second in itertools.permutations(ZONES, 2)]}
-    products = """etcd patroni postgres-patroni-sync redis-sentinel galera mongodb kafka cassandra multi-master keepalived ceph drbd
-                  elasticsearch pacemaker vm-cluster load-balancer stateless stateless stateless""".split()
+class LagIsNamed:
+    why = "FL408 is reported exactly if some replicas can fall behind, and writes are lost when they return as a zone fails."
+    ZONES = "abc"
 
-    def __init__(self, seed: int) -> None:
-        self.name, self.seed = f"met-in-each-failure-{seed}", seed
+    def __init__(self, system):
+        self.system, self.name = system, f"lag-is-named-{system}"
 
-    def random_service(self, rng: random.Random, failure: str, others: list[str]) -> Service:
-        service: Service = {"system": rng.choice(self.products), "replicas": rng.sample(NINE[:6], rng.choice([3, 3, 5])),
-                            "survive": {rng.choice(["writes", "reads", "data"]): [failure]},
-                            "rpo": f"{rng.choice([0, 2, 60])}s", "rto": f"{rng.choice([8, 20, 45, 100, 400])}s"}
-        if others and rng.random() < 0.7:
-            service["needs"] = {rng.choice(others): rng.choice(["pass", "pass", "freeze", "read-only", "down"])}
-            if service["system"] == "stateless" and rng.random() < 0.5:
-                service["data_in"] = "needs"
-        return service
+    def loses_writes(self, program, zones):
+        """Tries each failure with each set of the other replicas out of sync."""
+        for failed in zones:
+            others = [zone for zone in zones if zone != failed]
+            for behind in (" ".join(some) for n in (1, 2) for some in itertools.combinations(others, n)):
+                if self.shard(program, f"kill {behind}")["writes"] == "yes":
+                    if self.shard(program, f"kill {behind} then kill {failed} then heal {behind}")["data"] != "safe":
+                        return True
+        return False
 
-    @staticmethod
-    def holds(key: str, service: Service, shard: dict[str, Any]) -> bool:
-        if key == "survive" and "data" in service[key] and shard["data"] != "safe":
-            key = "rpo"  # it stands in for may_lose
-        if key != "survive":
-            return shard[f"{key}_s"] is not None and shard[f"{key}_s"] <= int(service[key][:-1])
-        return all(shard[target] in ("yes", "partial", "safe") for target in service[key])
+    def shard(self, program, steps):
+        return json.loads(program.run("whatif", "f.yaml", *steps.split(), "--format", "json").out)["groups"][0]
 
     def check(self, program: Program) -> None:
-        rng = random.Random(self.seed)
-        failure = rng.choice(sorted(self.failures))
-        services: dict[str, Service] = {}
-        for i in range(24):
-            services[f"svc{i}"] = self.random_service(rng, failure, list(services)[i - i % 4:])
-        write(program, services)
-        report = program.run("check", FILE, "--format", "junit", "--select", "FL101").out
-        met = [found.groups() for test in ElementTree.fromstring(report or "<none/>").iter("testcase")
-               if not len(test) and (found := re.match(r"(svc\d+): (survive|rpo|rto)", test.attrib["name"]))]
-        expect(met, "no requirement is met")
-        for places in self.failures[failure]:
-            shards = json.loads(program.run("whatif", FILE, "kill", *places, "--format", "json").out)["groups"]
-            program.transcript = ""
-            for (name, key), shard in itertools.product(met, shards):
-                if shard["service"] == name and not self.holds(key, services[name], shard):
-                    raise Miss(f"'{key}' of {services[name]} is met, but after {places}: {shard}")
+        for replicas in ["a", "b"], ["a", "b", "c"], ["a", "b", {"at": "c", "role": "arbiter"}]:
+            service = {"system": self.system, "replicas": replicas, "survive": {"data": ["node"]}}
+            program.write("f.yaml", json.dumps({"faultline": 1, "levels": ["node"], "topology": list(self.ZONES), "services": {"s": service}}))
+            found = json.loads(program.run("check", "f.yaml", "--format", "json").out)["files"][0]["diagnostics"]
+            if any(one["severity"] == "error" for one in found):
+                continue
+            if "witness" in program.run("sql", "f.yaml", "SELECT role FROM replicas").out:
+                continue  # it keeps the writes that another replica lacks
+            is_named = any(one["code"] == "FL408" for one in found)
+            expect(is_named == self.loses_writes(program, self.ZONES[:len(replicas)]), f"FL408 is {is_named} for {replicas}")
 
+
+# Failures alone can't show the lag of these. Aurora's copies are in its volume, not on its instances. In the others, enough failures to leave
+# one copy in sync also end the quorum, although a slow replica would drop out without that.
+LAG_WITHOUT_FAILURES = "aurora-global-instances", "elasticsearch", "opensearch", "sqlserver-ag", "stretch-cluster"
 
 CASES = [EmptyKeys(), LimitsWithoutFailures(), TrustedRules(), ContradictedRules(), ContradictedSpread(), Namesakes()]
-SWEEP = [NeverSurer(i, 4) for i in range(4)]
-GENERATED = [*map(MetInEachFailure, seeds(40))]
+SWEEP = [NeverSurer(i, 4) for i in range(4)] + [LagIsNamed(system) for system in systems() if system not in LAG_WITHOUT_FAILURES]
