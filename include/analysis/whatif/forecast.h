@@ -18,8 +18,8 @@
  * impacts_of() which impact that is, and forecast_compare() which failure is worse.
  * forecast_place() counts a loss only for the storage, and not for the virtual machines on it.
  *
- * `worst` and `cuts` search with tables of outcomes instead. tests/properties/agreement/single_failures.py
- * requires them, `can` and the grid to agree with `whatif` about every single failure.
+ * `worst` and `cuts` search with tables of outcomes instead. The laws in single_failures.py
+ * require them, `can` and the grid to agree with `whatif` about every single failure.
  */
 #ifndef ANALYSIS_WHATIF_FORECAST_H
 #define ANALYSIS_WHATIF_FORECAST_H

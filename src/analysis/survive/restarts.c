@@ -1,7 +1,7 @@
 /*
  * restarts - simulates reboots: slow ones, which move roles, and quick ones, which nobody notices
  *
- * tests/properties/passes/reboots.py compares the results with restarting each member of each system.
+ * The laws in reboots.py compare the results with restarting each member of each system.
  */
 #include "analysis/survive/restarts.h"
 

@@ -6,7 +6,7 @@
  * fact. If the product can be run that way, the row changes the service so that the fact counts.
  * Otherwise, it becomes an unknown, and only the results that it would change are in doubt.
  *
- * The engine uses the other times in every system. tests/properties/passes/stated_facts.py tries each key
+ * The engine uses the other times in every system. The laws in stated_facts.py try each key
  * of the schema, so a new one that needs a row fails there.
  */
 #include "base/text.h"
