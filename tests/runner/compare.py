@@ -256,7 +256,8 @@ def compare_entry(old_program: str, new_program: str, cache: dict[str, bytes], e
 
 def is_comparable(entry: Entry) -> bool:
     """The old program is built without the page. A Python test opts out with `is_compared`."""
-    return "page" not in getattr(entry.test, "keys", {}).get("needs", []) and getattr(entry.test, "is_compared", True)
+    needs = entry.test.keys.get("needs", []) if isinstance(entry.test, CommandTest) else []
+    return "page" not in needs and getattr(entry.test, "is_compared", True)
 
 
 def print_summary(found: list[tuple[str, Difference]], commands: int, revision: str) -> None:
