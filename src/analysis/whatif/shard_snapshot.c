@@ -94,6 +94,16 @@ static uint32_t count_voters_with_data(const struct shard_why *w)
 	return MIN(n, shard_copies(w->model, w->shard));
 }
 
+/* Also counts the members that the group has expelled, because they count again on their return. */
+static uint32_t count_voters(const struct shard_why *w)
+{
+	uint32_t n = 0;
+
+	ARRAY_EACH(r, w->replicas, w->nreplicas)
+		n += r->role < ROLES && role_info[r->role].votes;
+	return MIN(n, shard_copies(w->model, w->shard));
+}
+
 /* Without a leader, no vote counts. */
 static struct quorum_figures count_leaderless(const struct shard_why *w)
 {
@@ -128,6 +138,8 @@ static struct quorum_figures find_figures(const struct shard_why *w,
 		return (struct quorum_figures){0};
 	if (now->omits_witnesses)
 		return (struct quorum_figures){q->up, MAX(count_voters_with_data(w), q->up), q->needed};
+	if (q->unit == UNIT_VOTES && q->of && semantics_count_current_members(shard_semantics(w->model, w->shard)))
+		return (struct quorum_figures){q->up, MAX(q->of, count_voters(w)), q->needed};
 	switch (q->unit) {
 	case UNIT_PRIMARY:
 		return count_primary(w, q->up > 0);

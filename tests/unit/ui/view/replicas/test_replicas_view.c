@@ -330,7 +330,7 @@ static void quorum__is_in_the_terms_of_the_system(void **state)
 		{"write: majority in each az, replicas: [a1, a2, a3, b1, b2, b3]", "kill a1",
 	     "2/3 2 " SAYS_NO_SPARE},
 		{"system: primary-standby, replicas: [a1, b1]", "kill a1", "✕ a1 ○ b1 · 0/1 1"},
-		{"system: galera, replicas: [a1, a2, b1, b2, c1]", "kill zone-a", "3/3 2"},
+		{"system: galera, replicas: [a1, a2, b1, b2, c1]", "kill zone-a", "3/5 2"},
 		{"replicas: [a1, b1, {at: c1, role: witness}]", "drain a1", "□ a1 ★ b1 ▲ c1 2/3 2"},
 		{"replicas: [a1, b1, c1]", "isolate zone-a", "⊖ a1 ┊● b1 ● c1 side 2 2/3 2"},
 		{"replicas: [a1, b1, c1]", "kill a1 then kill b1 c1 then heal a1", "◐ a1 ✕ b1 ✕ c1"},
