@@ -243,5 +243,7 @@ struct document_output {
  * on the next line. Changes the document, because it calls document_order_lines().
  */
 void document_lay_out(struct document *doc, const struct document_output *out);
+/* Returns the width of the table if the columns that can wrap only have a word on each line. */
+int document_narrowest_table(const struct document *doc);
 
 #endif

@@ -118,8 +118,8 @@ void lines_add_document(struct lines *ls, const struct document *doc, struct doc
 
 	if (frame.keeps_columns && width_of_table(doc) > w.width)
 		wrap_cells(&copy, &arena, frame.is_ascii);
-	if (frame.keeps_columns && width_of_table(&copy) > w.width) /* then each row wraps instead */
-		copy = *doc;
+	if (frame.keeps_columns && document_narrowest_table(&copy) > w.width)
+		copy = *doc; /* each row wraps instead */
 	memset(&copy.lines, 0, sizeof(copy.lines));
 	VEC_EACH(line, &doc->lines)
 		vec_push(&copy.lines, *line);

@@ -348,6 +348,19 @@ static void put_wrapping_row(const struct typesetter *t, struct document_row row
 	document_lay_out_row(t->out, row.ncells == 1 ? &across : columns, row.cells, row.ncells);
 }
 
+int document_narrowest_table(const struct document *doc)
+{
+	struct column_layout columns[MAX_DOCUMENT_COLUMNS] = {{0}};
+	int total = -GAP;
+
+	measure_wrapping_row(&doc->headings, UINT8_MAX, columns);
+	VEC_EACH(row, &doc->rows)
+		measure_wrapping_row(row, doc->wrapping, columns);
+	ARRAY_EACH(c, columns, MAX_DOCUMENT_COLUMNS)
+		total += c->w ? c->least + GAP : 0;
+	return total;
+}
+
 static void put_wrapping_table(struct typesetter *t, const struct document *doc)
 {
 	struct column_layout columns[MAX_DOCUMENT_COLUMNS] = {{0}};

@@ -806,3 +806,18 @@
   run: render FILE --panel services --size 80x24
   exit: 0
   text: ['Service .*rack']
+
+- name: up-counts-an-expelled-member-in-its-total
+  why: A reader took 2/2 for healthy.
+  shell: |
+    design 'db: {system: galera, replicas: [a1, b1, c1]}' >f.yaml
+    run 0 render f.yaml 'kill a' --size 100x20
+    says ' 2/3  *2  *no spare'
+
+- name: details-keep-each-cell-below-its-heading
+  why: At 80 columns, each row of the table wrapped into the next, and two readers couldn't read it.
+  shell: |
+    design 'db: {system: primary-standby, replicas: [a1, b1]}' 'cache: {system: redis-sentinel, replicas: [a2, a3, b2]}' \
+      'files: {system: single, replicas: [a1]}' >f.yaml
+    run 0 render f.yaml 'kill a' --keys 3 --size 80x40
+    says 'Service .* RPO  *RTO  *In doubt'
