@@ -453,7 +453,7 @@ static void pools__are_checked_together(void **state)
 	               "'a-es-hot' may not survive the failure of a zone\n"
 	               "why: it may end up in one zone");
 	/* the template of a pool replaces that of the cluster */
-	assert_finding("apiVersion: kafka.strimzi.io/v1\nkind: Kafka\nmetadata: {name: a}\nspec: {kafka: {template: {pod: "
+	assert_finding("apiVersion: kafka.strimzi.io/v1\nkind: Kafka\nmetadata: {name: a}\nspec: {kafka: {config: {default.replication.factor: 3}, template: {pod: "
 	               "{priorityClassName: high}}}}\n---\napiVersion: kafka.strimzi.io/v1\nkind: KafkaNodePool\nmetadata: {name: b, "
 	               "labels: {strimzi.io/cluster: a}}\nspec: {replicas: 3, roles: [broker], storage: {type: ephemeral}}\n", "3x3",
 	               "FL601", " to a copy of the Kafka resource's template in spec.template.pod with ");
