@@ -138,7 +138,8 @@ static struct quorum_figures find_figures(const struct shard_why *w,
 		return (struct quorum_figures){0};
 	if (now->omits_witnesses)
 		return (struct quorum_figures){q->up, MAX(count_voters_with_data(w), q->up), q->needed};
-	if (q->unit == UNIT_VOTES && q->of && semantics_count_current_members(shard_semantics(w->model, w->shard)))
+	if (q->unit == UNIT_VOTES && q->of &&
+	    semantics_count_current_members(shard_semantics(w->model, w->shard)))
 		return (struct quorum_figures){q->up, MAX(q->of, count_voters(w)), q->needed};
 	switch (q->unit) {
 	case UNIT_PRIMARY:
