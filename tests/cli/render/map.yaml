@@ -71,7 +71,7 @@
 
           SPLIT BRAIN   mysql accepts writes on several sides and lost data.
 
-         ─ Problems and details ───────────────────────────────── lines 1 to 17 of 51 ─
+         ─ Problems and details ───────────────────────────────── lines 1 to 17 of 50 ─
         > Quorum       Now          Data         RPO        RTO
           2 primaries  SPLIT BRAIN  LOST writes  unbounded  0
           mysql-e1  up  leader, in east-dc, accepts writes on side 1
@@ -140,7 +140,7 @@
 
           OUTAGE   All 5 services stop; etcd may lose data.  etcd-a and etcd-b failed.
 
-         ─ Problems and details ───────────────────────────────── lines 1 to 17 of 50 ─
+         ─ Problems and details ───────────────────────────────── lines 1 to 17 of 49 ─
         > Quorum     Now                 Data  RPO  RTO
           4 of 4 up  WAITS FOR database  -     0    unbounded
           app-a1  up  replica, in zone-a
