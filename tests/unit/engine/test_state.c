@@ -35,16 +35,26 @@ static bool waits_for_coordinator(const struct model *m, uint32_t shard)
 	return shard_semantics(m, shard)->coordinator >= COORDINATOR_BOTH;
 }
 
+/* Returns whether only the replaced leader is missing, because it can't follow its successor. */
+static bool lacks_diverged_leader(const struct semantics *sem, const struct outcome *before,
+                                  const struct outcome *after)
+{
+	return sem->old_leader == OLD_LEADER_DIVERGED && after->leader != before->leader &&
+	       after->live + 1 == before->live && after->starting == before->starting + 1;
+}
+
 /* Without a partition, all replicas that aren't marked must be up. */
 static void lives_must_equal(struct random_state *w, place_id p, const struct state *after)
 {
 	if (state_partitioned(w->s))
 		return;
-	for (uint32_t shard = 0; shard < w->t.m->nshards; shard++)
-		if (state_outcome(after, shard)->live != state_outcome(w->s, shard)->live &&
-		    !waits_for_coordinator(w->t.m, shard))
-			outcomes_differ(&w->t, place_name(w->t.m, p), shard, "before", state_outcome(w->s, shard), "after",
-			                state_outcome(after, shard));
+	for (uint32_t shard = 0; shard < w->t.m->nshards; shard++) {
+		const struct outcome *was = state_outcome(w->s, shard), *is = state_outcome(after, shard);
+
+		if (is->live != was->live && !waits_for_coordinator(w->t.m, shard) &&
+		    !lacks_diverged_leader(shard_semantics(w->t.m, shard), was, is))
+			outcomes_differ(&w->t, place_name(w->t.m, p), shard, "before", was, "after", is);
+	}
 }
 
 static void check_heal(struct random_state *w)
