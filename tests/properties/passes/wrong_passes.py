@@ -1,6 +1,7 @@
 """Laws that no exception breaks: a time limit accepts no loss without a limit, and an unrelated service settles no doubt."""
 import json
 import random
+import re
 from pathlib import Path
 
 import yaml
@@ -28,6 +29,14 @@ def findings(program):
     return [found for file in files for found in file["diagnostics"] if found["severity"] != "note"]
 
 
+def verdict(program):
+    """Returns the exit status of `check` for f.yaml. A refusal must have its reason, so that it can't excuse a law by accident."""
+    result = program.run("check", "f.yaml", "--quiet")
+    if bool(result.status) != bool(re.search(r"(error|warning)\[FL\d", result.out + result.err)):
+        raise Miss(f"the exit status {result.status} doesn't agree with the findings")
+    return result.status
+
+
 def require_limited_loss(program, names, domains):
     for domain in domains:
         for shard in json.loads(program.run("whatif", "f.yaml", "isolate", domain, "--format", "json").out)["groups"]:
@@ -48,7 +57,7 @@ class LimitsOfSystem:
                 limits = r.choice(LIMITS[1:])
                 survive = ["zone"] if "rto" in limits else {"data": ["zone"]}
                 write(program, {"s": {"system": self.system, "replicas": replicas, "survive": survive, **settings, **limits}})
-                status = program.run("check", "f.yaml", "--quiet").status
+                status = verdict(program)
                 if status > 1:
                     break
                 if not status:
@@ -70,7 +79,7 @@ class LimitsOfMixedFile:
             for level in placement.used_levels[:3]:
                 required = {"survive": {"data": [level]}, **r.choice(SETTINGS[:2]), **r.choice(LIMITS[:3])}
                 write(program, {**plain, name: plain[name] | required}, placement.doc)
-                if not program.run("check", "f.yaml", "--quiet").status:
+                if not verdict(program):
                     require_limited_loss(program, [name], [domain for domain in placement.named[level] if domain != "unknown"][:6])
 
 
