@@ -43,7 +43,8 @@ const char *document_loss_condition(struct document *doc, const struct state *s)
 
 void document_add_loss_condition(struct document *doc, shard_flags shown, const struct state *s)
 {
-	const char *contrast = shown & PERMANENT_LOSS_FLAGS ? "; LOST is final" : "";
+	const char *final = doc->is_preview ? "; 'would lose' is final" : "; LOST is final";
+	const char *contrast = shown & PERMANENT_LOSS_FLAGS ? final : "";
 
 	if (!(shown & PENDING_LOSS_FLAGS))
 		return;

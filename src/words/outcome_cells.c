@@ -84,7 +84,7 @@ static struct document_cell cell_of_known_state(struct document *doc,
 
 	if (line->now->handicap && !health_is_problem(c))
 		return (struct document_cell){handicap_words[line->now->handicap], TONE_WARNING};
-	sb_add_health(&text, doc->model, c, &details);
+	(doc->is_preview ? sb_add_future_health : sb_add_health)(&text, doc->model, c, &details);
 	return (struct document_cell){sb_to_arena(&text, &doc->arena), health_terms[c].tone};
 }
 
@@ -127,7 +127,9 @@ struct document_cell cell_of_data(struct document *doc, const struct outcome_lin
 	const enum tone tone = tone_of_missing_data(missing);
 	struct strbuf text = {0};
 
-	if (missing.flags || !shows_doubt_as_state(line, form))
+	if (missing.flags && doc->is_preview && !line->now->is_stateless)
+		sb_add_missing_data(&text, missing_data_per_shard(missing), MOOD_WOULD);
+	else if (missing.flags || !shows_doubt_as_state(line, form))
 		sb_add_data(&text, line->now);
 	return (struct document_cell){sb_to_arena(&text, &doc->arena), tone};
 }
@@ -181,7 +183,7 @@ void document_add_row_headings(struct document *doc, const struct row_form *form
 	const char *titles[MAX_DOCUMENT_COLUMNS] = {"Service", "Quorum"};
 	size_t n = 2;
 
-	titles[n++] = form->tense == TENSE_NOW ? "Now" : "Then";
+	titles[n++] = form->tense == TENSE_NOW && !doc->is_preview ? "Now" : "Then";
 	if (form->has_data)
 		titles[n++] = "Data";
 	if (form->detail == DETAIL_ALL) {

@@ -20,6 +20,7 @@ struct whatif_question {
 	size_t nsteps;
 	size_t nfound;      /* how many of the first steps only kill what was found down */
 	enum detail detail; /* with DETAIL_ALL, each step has an answer of its own */
+	bool is_preview;    /* the explorer hasn't taken the last step yet */
 	struct text_look look;
 };
 

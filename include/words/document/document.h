@@ -149,6 +149,7 @@ struct document {
 	uint8_t right_aligned;     /* 1 << column, for numbers */
 	uint8_t wrapping;          /* 1 << column, for lists: they wrap so that the table fits */
 	bool is_verbose;           /* lists and tables are complete */
+	bool is_preview;           /* its table of services has the words of a forecast */
 	duration pause_limit;      /* --pause, if positive: estimates aren't rounded across it */
 	VEC(struct document_row) rows;
 	VEC(struct document_line) lines;

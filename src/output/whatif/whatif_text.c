@@ -259,6 +259,7 @@ void whatif_describe(struct answer_sink sink, struct state *s, const struct what
 	begin_table(&t, &p, &basis.doubts);
 	const struct unknown *split = model_find_split_brain(t.model);
 
+	p.form.is_preview = q->is_preview;
 	set_headline(&p, &t, basis.doubts.about.len || split);
 	if (split && !basis.doubts.about.len)
 		document_line(&p.form, LABEL_UNKNOWN, "{text %s}", split->text);

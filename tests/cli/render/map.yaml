@@ -821,3 +821,21 @@
       'files: {system: single, replicas: [a1]}' >f.yaml
     run 0 render f.yaml 'kill a' --keys 3 --size 80x40
     says 'Service .* RPO  *RTO  *In doubt'
+
+- name: details-of-a-preview-have-the-words-of-a-forecast
+  why: Capitals and "Now" are for what has happened, but the details of a preview had them below "ALL SERVICES UP".
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1], b: [b1]}
+    services:
+      db: {system: single, replicas: [a1]}
+      cache: {system: primary-standby, failover: auto, replicas: [a1, b1]}
+  steps:
+    - run: render FILE --keys 3 --size 120x40
+      exit: 0
+      text: ['Quorum +Then +Data', 'db .* down +may lose all', 'cache .* would lose up to 1 s']
+      not_text: [DOWN, LOST]
+    - run: render FILE --keys K3 --size 120x40
+      exit: 0
+      text: ['Quorum +Now +Data', 'db .* DOWN +may lose all', 'cache .* LOST up to 1 s']

@@ -40,9 +40,10 @@ int details_ask_whatif(void *context, FILE *out)
 		vec_push(&steps, *state_step_at(ui->state, i));
 	if (has_preview(ui))
 		vec_push(&steps, (struct step){ui->step.actions.at, (uint32_t)ui->step.actions.len});
-	whatif_describe(
-		(struct answer_sink){write_answer, out}, s,
-		&(struct whatif_question){.steps = steps.at, .nsteps = steps.len, .detail = DETAIL_ALL});
+	const struct whatif_question q = {steps.at, steps.len, .detail = DETAIL_ALL,
+	                                  .is_preview = has_preview(ui)};
+
+	whatif_describe((struct answer_sink){write_answer, out}, s, &q);
 	state_free(s);
 	return 0;
 }
