@@ -158,6 +158,8 @@ static void update_details(struct ui *ui, struct rect r)
 			details_write_selected_place(ui, anchor.place);
 			at = w->lines.all.len - 1;
 		}
+		if (!w->list.cur && (anchor.place == NO_PLACE || details_only_scroll(ui)))
+			at = 0; /* or problems that are found later would be above the screen */
 		list_follow(&w->list, w->lines.all.len, at);
 	}
 	list_resize(&w->list, w->lines.all.len, r.h);
