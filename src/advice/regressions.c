@@ -173,11 +173,10 @@ static void list_amounts(struct regression_search *s, const struct level_events 
                          const struct compared_event *e, struct regression r)
 {
 	/* its requests failed for as long as the failure lasted, which is worse than any pause */
-	if (r.is_indirect && e->at[DIFF_OLD].requests)
-		return;
-	/* a dependency passes on its pauses, but not its lost writes */
-	r.kind = r.is_indirect ? REGRESSION_PAUSES : REGRESSION_LOSES_WRITES;
-	for (; r.kind <= REGRESSION_PAUSES; r.kind++) {
+	const bool was_stopped = r.is_indirect && e->at[DIFF_OLD].requests;
+	const enum regression_kind last = was_stopped ? REGRESSION_RISKS_WRITES : REGRESSION_PAUSES;
+
+	for (r.kind = REGRESSION_LOSES_WRITES; r.kind <= last; r.kind++) {
 		r.after = amount_of(&e->at[DIFF_NEW], r.kind);
 		if (!r.after || !result_exceeds(&e->at[DIFF_NEW], &e->at[DIFF_OLD], part_of_kind(r.kind)))
 			continue;
