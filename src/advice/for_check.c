@@ -413,14 +413,15 @@ static bool is_uncovered_doubt(const struct trial *after, const struct open_prob
 	       p->service != NO_SERVICE && !find_problem(after->base, p->key);
 }
 
-/* "Stays down" adds nothing to the outage of the same service. */
+/* "Stays down" adds nothing to an outage that misses the same failure of `survive`. */
 static bool only_repeats_outage(const struct trial *after, const struct open_problem *p)
 {
 	if (p->fault->limit != LIMIT_RTO || p->fault->time != DURATION_NONE)
 		return false;
 	VEC_EACH(other, &after->problems)
 		if (other->service == p->service && other->severity == SEVERITY_ERROR && other->fault &&
-		    other->fault->ailment == AILMENT_OUTAGE && !other->fault->limit)
+		    other->fault->ailment == AILMENT_OUTAGE && !other->fault->limit &&
+		    other->fault->requirement == p->fault->requirement)
 			return true;
 	return false;
 }
