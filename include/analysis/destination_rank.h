@@ -56,6 +56,7 @@ enum rank_criterion {
 	RANK_UNEVEN,   /* like RANK_CROWDED, for the other levels that the shard is spread over */
 	RANK_FIT,      /* enum machine_fit */
 	RANK_KINSHIP,  /* enum kinship */
+	RANK_SHARED,   /* replicas of the shard in the same shared domains, such as a power feed */
 	RANK_DISTANCE,
 	RANK_ROUND_TRIP,
 	RANK_REGION_NAME, /* see machine_survey.region_unlikeness */

@@ -393,6 +393,7 @@ static struct destination_rank rank_place(const struct shard_layout *l,
 	for (uint8_t level = 1; level < l->m->domains[near].level; level++)
 		if (is_spread_over(l, level))
 			rank.of[RANK_UNEVEN] += count_neighbors(l, edit->to, level, edit->replica);
+	rank.of[RANK_SHARED] = count_neighbors(l, edit->to, LEVEL_SHARED, edit->replica);
 	rank.of[RANK_LOAD] += l->arrivals[edit->to];
 	return rank;
 }
