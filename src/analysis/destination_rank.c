@@ -349,6 +349,14 @@ static void reserve_processes(struct machine_survey *s)
 
 /* ---- one service ---- */
 
+/* Returns the survey before the moves, unless these have left the machine empty. */
+static const struct machine_survey *survey_that_judges(const struct machine_survey *s, domain_id d)
+{
+	const bool is_freed = s->earlier && s->vacancy[d] && !s->earlier->vacancy[d];
+
+	return s->earlier && !is_freed ? s->earlier : s;
+}
+
 void survey_select(struct machine_survey *s, uint32_t service)
 {
 	if (s->service == service)
@@ -372,8 +380,13 @@ void survey_select(struct machine_survey *s, uint32_t service)
 		return;
 	survey_select(s->earlier, service);
 	for (domain_id d = 1; d < s->m->ndomains; d++) {
-		s->fit[d] = MAX(s->fit[d], s->earlier->fit[d]);
-		s->kinship[d] = s->earlier->kinship[d];
+		const struct machine_survey *judge = survey_that_judges(s, d);
+
+		s->fit[d] = MAX(s->fit[d], judge->fit[d]);
+		s->kinship[d] = judge->kinship[d];
+		/* going back to a machine that the service has left takes two moves instead of one */
+		if (judge == s && machines_has_peer_on(&s->earlier->machines, service, d))
+			s->fit[d] = MAX(s->fit[d], FIT_LAST_CHOICE);
 	}
 }
 
@@ -392,7 +405,7 @@ static bool takes_helper(const struct machine_survey *s, uint8_t role, domain_id
 {
 	const uint32_t family = s->families.of[d];
 
-	return (s->earlier ? s->earlier : s)->vacancy[d] != VACANT_WITH_JOB ||
+	return survey_that_judges(s, d)->vacancy[d] != VACANT_WITH_JOB ||
 	       (family && s->family_use[family] & FOR_HELPERS) ||
 	       host_name_tells_role(s->m, domain_machine(s->m, d), (enum role)role);
 }
