@@ -73,6 +73,7 @@ struct open_problem {
 	uint32_t nshards;  /* 0: it is about the whole service */
 	bool is_objection; /* it comes from `can` */
 	bool is_by_lag;    /* see is_loss_by_lag() */
+	bool is_danger;    /* see finding_is_known_danger() */
 	bool only_lacks_time; /* it is a doubt that a `restore`, `every` or `lag` settles */
 };
 typedef VEC(struct open_problem) open_problems;
@@ -125,7 +126,8 @@ struct new_coordinator {
 	bool exists;
 	uint32_t service;
 	enum need_mode mode;
-	bool is_outside; /* the draft adds it, or most of its votes are in other regions */
+	bool is_outside;   /* the draft adds it, or most of its votes are in other regions */
+	bool is_stretched; /* the draft adds it, with a vote in another region */
 };
 
 /* A draft that was applied to a copy of the model, and the result. */

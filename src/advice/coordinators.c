@@ -132,8 +132,8 @@ static domain_id choose_member(const struct member_choice *c)
 }
 
 /*
- * Returns three places in different domains of a level, or fewer if the file lacks them. They only
- * leave the service's region if the level is that of regions, or a wider one.
+ * Returns three places in different domains of a level, or fewer if the file lacks them. Below the
+ * level of regions, only the third leaves the service's region, and only if that has no place.
  */
 static place_list choose_members(const struct model *m, const struct machine_room *room,
                                  uint32_t service, uint8_t level)
@@ -148,8 +148,12 @@ static place_list choose_members(const struct model *m, const struct machine_roo
 	ARRAY_EACH(place, m->replicas, m->nreplicas)
 		load[*place]++;
 	while (c.chosen.len < DOMAINS_FOR_MAJORITY) {
-		const domain_id next = choose_member(&c);
+		domain_id next = choose_member(&c);
 
+		if (next == NO_DOMAIN && c.chosen.len == DOMAINS_FOR_MAJORITY - 1) {
+			c.within = ROOT;
+			next = choose_member(&c);
+		}
 		if (next == NO_DOMAIN)
 			break;
 		vec_push(&c.chosen, next);
@@ -274,9 +278,11 @@ struct new_coordinator describe_new_coordinator(const struct model *after, uint3
 			last = service_listed_need(sv, i);
 	if (!last)
 		return (struct new_coordinator){0};
-	return (struct new_coordinator){true, last->service, last->mode,
-	                                model_change_count_new_services(&change) ||
-	                                    count_lead_of_region(after, last->service, service) <= 0};
+	const bool is_added = model_change_count_new_services(&change);
+	const int lead = count_lead_of_region(after, last->service, service);
+
+	return (struct new_coordinator){true, last->service, last->mode, is_added || lead <= 0,
+	                                is_added && lead < DOMAINS_FOR_MAJORITY};
 }
 
 bool draft_own_coordinator(const struct model *m, uint32_t service, struct new_coordinator like,

@@ -200,6 +200,45 @@ static bool brings_doubt(const struct trial *t, uint32_t service)
 	return false;
 }
 
+static bool has_known_danger(const struct trial *t, uint32_t service)
+{
+	VEC_EACH(p, &t->problems)
+		if (p->is_danger && p->service == service)
+			return true;
+	return false;
+}
+
+/*
+ * Returns a fix that brings no known danger, if need be with a setting of its new system against a
+ * split brain; or NULL. Nobody trades an outage for a loss without a limit.
+ */
+static const struct trial *without_new_danger(struct fix_search *s, const struct trial *t)
+{
+	const uint32_t service = s->q->service;
+	const struct engine *e;
+
+	if (!has_known_danger(t, service) || has_known_danger(t->base, service))
+		return t;
+	for (size_t i = 0; (e = engine_of_trial(s->adviser, t)); i++) {
+		const struct model *m = engine_model(e);
+		const struct offers *offers = offers_of(&m->services[service]);
+		CLEANUP(advice_draft_release) struct advice_draft draft = {0};
+
+		while (i < offers->nchanges && !(offers->changes[i].against & 1u << AILMENT_SPLIT))
+			i++;
+		if (i == offers->nchanges)
+			break;
+		draft_append(&draft, &t->draft);
+		if (!draft_offered_change(m, service, &offers->changes[i], s->layout.level, &draft))
+			continue;
+		const struct trial *fenced = try_draft(s->adviser, &draft, s->q->demand);
+
+		if (fenced && is_fixed_in(s, fenced) && !has_known_danger(fenced, service))
+			return fenced;
+	}
+	return NULL;
+}
+
 /*
  * Ranks a fix with each coordinator that it could have. If each would break a requirement, leaving
  * it out would only hide that behind a doubt.
@@ -213,7 +252,7 @@ static void keep_whole_fix(struct fix_search *s, const struct trial *t)
 	VEC_EACH(draft, &drafts) {
 		const struct trial *whole = is_done(s) ? NULL : try_draft(s->adviser, draft, s->q->demand);
 
-		if (!whole || !is_fixed_in(s, whole))
+		if (!whole || !is_fixed_in(s, whole) || !(whole = without_new_danger(s, whole)))
 			continue;
 		keep_if_better(s, whole);
 		has_coordinator = true;
@@ -221,7 +260,9 @@ static void keep_whole_fix(struct fix_search *s, const struct trial *t)
 		    !s->rank.lacks_own_coordinator)
 			break; /* the others are farther away */
 	}
-	if (!has_coordinator && !(drafts.len && brings_doubt(t, s->q->service)))
+	if (has_coordinator || (drafts.len && brings_doubt(t, s->q->service)))
+		return;
+	if ((t = without_new_danger(s, t)))
 		keep_if_better(s, t);
 }
 

@@ -188,6 +188,7 @@ static struct open_problem problem_of_finding(struct arena *arena, const struct 
 		.severity = d->severity,
 		.text = arena_strdup(arena, d->message),
 		.nshards = d->shards ? MAX(d->count, 1) : 0,
+		.is_danger = finding_is_known_danger(d),
 	};
 
 	if (!strcmp(d->code, CODE_BEYOND_PRODUCT) || !strcmp(d->code, CODE_DISJOINT_QUORUMS) ||
@@ -433,8 +434,9 @@ static void describe_new_design(const struct model *before, const struct model *
 	const uint32_t service = service_of_draft(before, &t->draft);
 
 	t->failover = describe_new_failover(before, after, service, &t->draft);
-	t->is_stretched = stretches_service(before, after, service, t->failover.exists);
 	t->coordinator = describe_new_coordinator(after, service, &t->draft);
+	t->is_stretched = stretches_service(before, after, service, t->failover.exists) ||
+	                  t->coordinator.is_stretched;
 }
 
 static struct trial *run_trial(struct adviser *adviser, const struct advice_draft *draft,

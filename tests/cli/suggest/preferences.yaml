@@ -112,3 +112,50 @@
   run: suggest FILE
   exit: 0
   text: ["set 'synchronous_mode: true'", "set 'role: learner' for db on zone d", keep the standby on d asynchronous, --write saves]
+
+- name: a-coordinator-leaves-a-region-of-two-zones
+  why: Without its third vote, the plan would trade a missed requirement for a doubt that nothing in the region settles.
+  shell: |
+    cat >f.yaml <<END
+    faultline: 1
+    levels: [region, zone, node]
+    topology: {us: {a: [a1, a2], b: [b1, b2]}, eu: {x: [x1]}}
+    services:
+      db: {system: postgres-streaming, replicas: [a1, b1], survive: [zone]}
+    END
+    run 0 suggest f.yaml --write
+    says 'etcd: .system: etcd, replicas: .a1, b1, x1.'
+    run 0 check f.yaml
+
+- name: no-plan-trades-an-outage-for-a-split-brain
+  why: Sentinel alone lets an isolated primary lose any amount. Two zones have no layout that prevents this.
+  shell: |
+    plan() { # THIRD-ZONE MORE-KEYS
+      printf 'faultline: 1\nlevels: [region, zone, node]\ntopology: {us: {a: [a1, a2, a3], b: [b1, b2]%s}, eu: {x: [x1]}}\n' "$1" >f.yaml
+      printf 'services:\n  kv: {system: redis, replicas: [a1], survive: [zone]%s}\n' "$2" >>f.yaml
+      run 0 suggest f.yaml --write
+    }
+    plan '' ''
+    says 'nothing saved'
+    plan ', c: [c1]' ', may_lose: 1m'
+    says "set 'min-replicas-to-write: 1'"
+    run 0 check f.yaml
+    plan ', c: [c1]' ', may_lose: all'
+    lacks min-replicas-to-write
+    run 0 check f.yaml
+
+- name: a-fix-takes-the-machine-that-another-frees
+  why: Otherwise the plan leaves a step to the user that a second --write would save.
+  shell: |
+    cat >f.yaml <<END
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1]}
+    services:
+      kv: {system: etcd, replicas: [a1, a2, b1], survive: [zone]}
+      web: {system: stateless, replicas: [b2], survive: [zone]}
+    END
+    run 0 suggest f.yaml --write
+    from=$(sed -n 's/.*planned: move kv from \(a[12]\) to c1.*/\1/p' f.yaml)
+    says "2  web  add an instance of web on $from"
+    run 0 check f.yaml
