@@ -220,14 +220,27 @@ static void compare_with_whatif(struct traveler *t)
 	happened[COMPARED_OUTAGE]++;
 }
 
-/* The help and slides explain these words, and undone steps have happened. */
+/* Returns the screen without the answers about earlier steps, which end the details. */
+static const char *screen_above_earlier_steps(struct traveler *t)
+{
+	const struct ui *ui = ui_of(t);
+	const char *screen = journey_screen(&t->j);
+	const char *heading = strstr(screen, "Earlier steps, from the first:");
+	const bool is_scrolled = strstr(screen, "─ lines ") && !strstr(screen, "─ lines 1 to ");
+
+	if (heading)
+		return arena_printf(&t->j.arena, "%.*s", (int)(heading - screen), screen);
+	return ui->topic == ABOUT_PROBLEMS && state_position(ui->state) && is_scrolled ? "" : screen;
+}
+
+/* The help and slides explain these words, and earlier or undone steps have happened. */
 static void check_capitals(struct traveler *t)
 {
 	static const char *const words[] = {"DOWN",          "LOST",     "READ-ONLY", "STALE",
 	                                    "WAITS",         "DEAD",     "SPLIT",     "SOME FAIL",
 	                                    "REQUESTS FAIL", "NO READS", "OUTAGE"};
 	const struct ui *ui = ui_of(t);
-	const char *screen = journey_screen(&t->j);
+	const char *screen = screen_above_earlier_steps(t);
 
 	if (!is_all_healthy(ui) || ui->open == VIEW_HELP || ui_mode(ui) & MODE_SLIDES)
 		return;
