@@ -86,8 +86,8 @@ struct machine_survey {
 	/* [domain] 0 in its first region, and more where the region's name shares a shorter prefix */
 	uint8_t *region_unlikeness;
 	/*
-	 * The placement before some moves, or NULL. Only a machine that they leave empty suits a service
-	 * better than it did then, because a destination may stand for a new machine.
+	 * The placement before some moves, or NULL. Only a machine that they leave empty suits a
+	 * service better than it did then, because a destination may stand for a new machine.
 	 */
 	struct machine_survey *earlier;
 	/* private */
