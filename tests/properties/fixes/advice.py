@@ -124,11 +124,18 @@ def follow_suggest(program: Program, placement: Placement, findings: list[Json])
     moved = placement.after(moves)
     left = findings_of(program, moved.text())
     require_no_harm(findings, left, moves)
+    planned: list[Json] = []  # the edits of the changes so far
+    earlier: list[Json] = []  # the same without the last entry, which an alternative replaces
     for piece in answer.get("advice", []):
-        if "edits" in piece:
-            after = findings_of(program, moved.after(piece["edits"]).text())
-            require_no_harm(left, after, piece)
-            require(Counter(map(subject, left)) - Counter(map(subject, after)) or piece.get("remains"), "it cures nothing", piece)
+        if not piece.get("is_alternative"):
+            earlier = planned
+        new = [edit for edit in piece.get("edits", []) if edit not in earlier]
+        if new:
+            before, after = (findings_of(program, moved.after(edits).text()) for edits in (earlier, earlier + new))
+            require_no_harm(before, after, piece)
+            require(Counter(map(subject, before)) - Counter(map(subject, after)) or piece.get("remains"), "it cures nothing", piece)
+        if piece["kind"] == "change" and not piece.get("is_alternative"):
+            planned = earlier + new
 
 
 def follow_can(program: Program, placement: Placement, findings: list[Json], step: list[str]) -> None:
