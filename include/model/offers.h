@@ -151,7 +151,14 @@ struct offers {
 	uint32_t most_voters;  /* 0: any number */
 	bool is_managed;       /* by its name, a provider runs this product for its customers */
 	bool is_in_one_region; /* its voters can't be in several regions */
+	bool advises_one_region; /* they can, but its vendor doesn't support that */
 };
+
+/* Returns whether fixes must leave the voters in their region. */
+static inline bool offers_keep_to_one_region(const struct offers *offers)
+{
+	return offers->is_in_one_region || offers->advises_one_region;
+}
 
 /* Returns the offers of a service, which can be empty, but are never NULL. */
 static inline const struct offers *offers_of(const struct service *sv)

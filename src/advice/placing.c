@@ -307,7 +307,7 @@ static bool takes_voter_abroad(const struct shard_layout *l, const struct replic
 	const struct service *sv = &l->m->services[l->plan->service];
 
 	return edit_is_move(edit) && edit->role != ROLE_BACKUP &&
-	       (sv->default_roles.outside || offers_of(sv)->is_in_one_region) &&
+	       (sv->default_roles.outside || offers_keep_to_one_region(offers_of(sv))) &&
 	       leaves_region(l->m, edit);
 }
 

@@ -82,7 +82,8 @@ shard_outage: pools               # cmd/erasure-server-pool.go (NewNSLock, getPo
 start_empty: accept
 repair: none
 offers:
-  source: "MinIO documentation, Erasure Coding and Node Failure Recovery"
+  source: "MinIO documentation, Erasure Coding and Node Failure Recovery; minio/minio issue 10269 (no erasure coding across regions)"
+  within: region-advised
   see: the MinIO documentation, "Node Failure Recovery"
   add: never
   changes:

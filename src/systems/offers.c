@@ -168,6 +168,14 @@ static uint32_t read_most_voters(struct product_reader *r, const struct yaml_nod
 	return 0;
 }
 
+static void read_within(struct product_reader *r, const struct yaml_node *value, struct offers *ret)
+{
+	const int word = product_word(r, "within", value, WORDS("any", "region", "region-advised"));
+
+	ret->is_in_one_region = word == 1;
+	ret->advises_one_region = word == 2;
+}
+
 static void read_offers_key(struct product_reader *r, const struct yaml_node *key,
                             struct offers *ret)
 {
@@ -321,7 +329,7 @@ static void read_offers_key(struct product_reader *r, const struct yaml_node *ke
 		ret->most_voters = read_most_voters(r, value);
 		break;
 	case WITHIN:
-		ret->is_in_one_region = product_word(r, "within", value, WORDS("any", "region")) == 1;
+		read_within(r, value, ret);
 		break;
 	default:
 		break;

@@ -128,7 +128,8 @@ uint8_t home_level(const struct model *m, const struct service *sv)
 {
 	if (sv->default_roles.outside)
 		return sv->default_roles.outside;
-	const bool stays = offers_of(sv)->is_in_one_region || service_is_deployed_by_region(sv);
+	const bool stays = offers_keep_to_one_region(offers_of(sv)) ||
+	                   service_is_deployed_by_region(sv);
 
 	return stays ? (uint8_t)level_of_regions(m) : 0;
 }
