@@ -2,7 +2,8 @@
  * fix_steps - the order in which people can make the edits of a fix on running servers
  *
  * Services come before those that need them. Within a service, the order is that of enum
- * fix_step_kind, and each step changes at most one member.
+ * fix_step_kind, and each step changes at most one member. Only a conversion that makes writes wait
+ * for the members comes after them.
  */
 #ifndef MODEL_FIX_STEPS_H
 #define MODEL_FIX_STEPS_H

@@ -83,7 +83,9 @@ static void add_cost(struct strbuf *sb, const struct model *m, const struct regr
 	}
 	sb_add_phrase(sb, m, "{service %u} then ", all->service);
 	if (all->kind == REGRESSION_TOLERANCE) {
-		sb_add_phrase(sb, m, "survives only %u of its {kinds %u} failing, instead of %u",
+		sb_add_phrase(sb, m,
+		              all->after == 1 ? "survives only %u failed {kind %u} instead of %u" :
+		                                "survives only %u failed {kinds %u} instead of %u",
 		              (unsigned)all->after, all->level, (unsigned)all->before);
 		return;
 	}

@@ -47,7 +47,7 @@ bool is_bound_to_region(const struct model *m, const struct service *sv, uint8_t
 {
 	if (!level || level > level_of_regions(m))
 		return false;
-	return sv->regional || sv->default_roles.outside || offers_of(sv)->is_in_one_region;
+	return sv->regional || sv->default_roles.outside || offers_keep_to_one_region(offers_of(sv));
 }
 
 /* Fills the templates for `needed` and `reason`, which take the same arguments. */
@@ -133,7 +133,7 @@ static struct lack_words describe_lack_of_failover(struct adviser *a, uint32_t s
 		return describe_lack_of_room(a, service, fault);
 	return LACK(
 		a, "more {kinds %u} for {service %u}, or a system that can lose more of its replicas",
-		"failed {kinds %u} take too many replicas of {service %u} with them; spread it further, or use a system that can lose more",
+		"when {kinds %u} fail, {service %u} loses too many replicas; spread it further, or use a system that needs fewer",
 		fault->level, service);
 }
 
@@ -172,6 +172,11 @@ static struct lack_words describe_lack_of_system(struct adviser *a, uint32_t ser
 			service);
 	if (is_bound)
 		return describe_lack_of_region(a, service, fault);
+	if (loses_writes_by_lag(sv, fault) && fault->level && fault->level != LEVEL_SHARED)
+		return LACK(
+			a, "synchronous replication for {service %u} between {kinds %u}",
+			"{service %u} replicates to other {kinds %u} asynchronously, so it can lose its last writes; allow that with 'rpo', or replicate synchronously",
+			service, fault->level);
 	if (loses_writes_by_lag(sv, fault))
 		return LACK(
 			a, "synchronous replication for {service %u}",

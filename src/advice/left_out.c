@@ -7,16 +7,20 @@
 #include "words/name_words.h"
 #include "words/phrases.h"
 
-enum { STEPS_NAMED = 3 };
+enum { STEPS_NAMED = 4 };
 
 static void add_edits(struct strbuf *sb, const struct advice *fix)
 {
 	CLEANUP(arena_release) struct arena arena = {0};
 	CLEANUP(vec_release) advice_lines steps = {0};
 
-	advice_list_edits(&arena, fix, STEPS_NAMED, &steps);
-	VEC_EACH(step, &steps)
+	advice_list_edits(&arena, fix, SIZE_MAX, &steps);
+	const size_t named = steps.len > STEPS_NAMED ? STEPS_NAMED - 1 : steps.len;
+
+	ARRAY_EACH(step, steps.at, named)
 		sb_addf(sb, step == steps.at ? "%s" : "; %s", step->text);
+	if (named < steps.len)
+		sb_addf(sb, "; and %zu more edits", steps.len - named);
 }
 
 #define SENTENCE(job, ...) TEXT(&(job)->ret->arena, sb_add_phrase, (job)->q->model, __VA_ARGS__)

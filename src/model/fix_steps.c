@@ -125,15 +125,18 @@ static struct model_change take_conversion(struct step_builder *b,
 	                             ARENA_COPY(b->arena, &own), own.len};
 }
 
-static void add_conversion(struct step_builder *b)
+/* A system that follows the members is only a setting, unless it has to adopt the servers. */
+static void add_conversion(struct step_builder *b, bool has_members)
 {
-	const struct offered_change *offer = find_offer_of_system(b);
+	const struct offered_change *offer = b->usual.is_converted ? NULL : find_offer_of_system(b);
 
-	if (!offer || offer->follows_members || !b->usual.offers->of_system)
+	if (!offer || offer->follows_members != has_members || !b->usual.offers->of_system)
 		return;
 	const struct offers then = b->usual.offers->of_system(new_system_of(offer));
 	const struct service_how own = {b->usual.service, offer->how};
 
+	if (has_members && (!then.how_to_adopt || b->usual.offers->how_to_adopt))
+		return;
 	b->usual.offers = arena_copy(b->arena, &then, sizeof(then));
 	b->usual.is_converted = true;
 	b->usual.standbys = NULL;
@@ -247,7 +250,13 @@ static void add_member_steps(struct step_builder *b)
 
 /* ---- roles and the other settings ---- */
 
-/* Lists the new roles, each at the place where its member ends up. */
+static bool restores_role(const struct model *m, const struct replica_edit *edit)
+{
+	return edit->replica < shard_size(m, edit->shard) &&
+	       shard_roles(m, edit->shard)[edit->replica] == edit->role;
+}
+
+/* Lists the last role of each member that gets a new one, at the place where it ends up. */
 static void list_new_roles(struct step_builder *b)
 {
 	const struct model_change *change = &b->fix->change;
@@ -256,16 +265,19 @@ static void list_new_roles(struct step_builder *b)
 	for (size_t i = 0; i < change->nedits; i++) {
 		const struct replica_edit *edit = &change->edits[i];
 		const uint64_t member = hash_pair(edit->shard, edit->from);
-
-		if (only_changes_role(change, i)) {
-			table_add(&index, member, (uint32_t)vec_push(&b->roles, *edit));
-		} else if (edit_is_move(edit) && table_first(&index, member) != TABLE_END) {
-			struct replica_edit *role =
+		struct replica_edit *earlier =
+			table_first(&index, member) == TABLE_END ?
+				NULL :
 				&b->roles.at[table_value(&index, table_first(&index, member))];
 
-			role->from = role->to = edit->to;
-		}
+		if (only_changes_role(change, i) && earlier)
+			earlier->role = restores_role(b->fix->model, edit) ? ROLES : edit->role;
+		else if (only_changes_role(change, i))
+			table_add(&index, member, (uint32_t)vec_push(&b->roles, *edit));
+		else if (edit_is_move(edit) && earlier)
+			earlier->from = earlier->to = edit->to;
 	}
+	VEC_KEEP(role, &b->roles, role->role != ROLES);
 }
 
 /* Finds the instructions for edits that come without any, such as those of a saved session. */
@@ -310,8 +322,9 @@ static void add_steps_of_service(struct arena *arena, const struct advice *fix, 
 			vec_push(&b.hows, *how);
 	list_new_roles(&b);
 	add_new_services(&b);
-	add_conversion(&b);
+	add_conversion(&b, false);
 	add_member_steps(&b);
+	add_conversion(&b, true);
 	add_last_settings(&b);
 	free_all(b.settings.at, b.roles.at, b.hows.at, b.is_in_use);
 }

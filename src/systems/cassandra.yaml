@@ -123,23 +123,23 @@ offers:
   changes:
     - set: {write_consistency: LOCAL_QUORUM, read_consistency: LOCAL_QUORUM}
       against: [loss, overlap, lag]
-      how: read and write with LOCAL_QUORUM
+      how: let all clients read and write with consistency level LOCAL_QUORUM
       cost: requests wait for a majority of the datacenter
     - set: {replication_factor: 3}
       against: [outage, loss]
-      how: ALTER KEYSPACE to 3 replicas, then nodetool repair --full
+      how: ALTER KEYSPACE to 3 replicas, then run nodetool repair --full on each node in turn; until that ends, reads can miss data
       cost: disk space for three copies
     - set: {write_consistency: QUORUM, read_consistency: QUORUM}
       against: [loss, overlap]
-      how: read and write with QUORUM
+      how: let all clients read and write with consistency level QUORUM
       cost: requests wait for a majority of all replicas
     - set: {write_consistency: EACH_QUORUM}
       against: [loss, overlap]
-      how: write with EACH_QUORUM
+      how: let all clients write with consistency level EACH_QUORUM
       cost: writes stop if any datacenter fails
     - set: {replication_factor: 5}
       against: [outage, loss]
-      how: ALTER KEYSPACE to 5 replicas, then nodetool repair --full
+      how: ALTER KEYSPACE to 5 replicas, then run nodetool repair --full on each node in turn; until that ends, reads can miss data
       cost: disk space for five copies
     - set: {commitlog_sync: batch}
       against: [loss]
@@ -147,7 +147,7 @@ offers:
       cost: writes wait for the disk
     - set: {write_consistency: LOCAL_QUORUM, read_consistency: LOCAL_QUORUM}
       against: [outage]
-      how: read and write with LOCAL_QUORUM
+      how: let all clients read and write with consistency level LOCAL_QUORUM
       cost: the last writes may be in only one datacenter
       weakens: true
       in_clients: true

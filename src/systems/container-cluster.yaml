@@ -11,5 +11,5 @@ assumes:
   - text: "$(replicas > 1 ? each listed machine is a server : )"
     else: {replication_factor: 1}
     effect: only one of them is
-    instead: "give each one 'role: server' or 'role: agent'; if all are servers, write 'system: control-plane'"
+    instead: "give each of its machines 'role: server' or 'role: agent'; if all are servers, write 'system: control-plane'"
     unless: [replication_factor, role]

@@ -68,12 +68,12 @@ offers:
   move: run kafka-reassign-partitions.sh --execute for every topic, including internal ones such as __consumer_offsets and __transaction_state, and wait until --verify reports it as completed
   add: &copies set acks=all in the producers, at least for this step, or its restarts can lose writes; with kafka-reassign-partitions.sh, give every topic, including internal ones such as __consumer_offsets and __transaction_state, at least as many replicas as the file says, spread like the file's, and wait until --verify reports it as completed; for later topics, raise default.replication.factor, offsets.topic.replication.factor, transaction.state.log.replication.factor and share.coordinator.state.topic.replication.factor to that number on each broker and controller, and restart those that changed one at a time, waiting until all replicas are in sync after each
   copies: *copies
-  move_shard: run kafka-reassign-partitions.sh --execute, and wait until --verify reports it as completed; do the same for unlisted partitions with these brokers, in every topic, including internal ones such as __consumer_offsets and __transaction_state
+  move_shard: run kafka-reassign-partitions.sh --execute, and wait until --verify reports it as completed; then do the same for the partitions on these brokers that the file doesn't list, in every topic, including internal ones such as __consumer_offsets and __transaction_state
   replace: run kafka-reassign-partitions.sh --execute with the new broker in place of the failed one, for every topic, including internal ones such as __consumer_offsets and __transaction_state, and wait until --verify reports it as completed
   changes:
     - set: {acks: all, min.insync.replicas: 2}
       against: [loss, lag, split]
-      how: set acks=all in the producers; reassign every topic that has fewer replicas than the file says, including the internal ones, and wait until that is completed; then raise min.insync.replicas to 2 for each topic
+      how: set acks=all in the producers; reassign every topic that has too few replicas, including the internal ones; each needs as many as the file says, and at least 2; wait until that is completed; then raise min.insync.replicas to 2 for each topic
       cost: writes wait for the followers, and stop without one
     - set: {acks: all}
       against: [loss]

@@ -46,7 +46,7 @@ offers:
     - set: {min.insync.replicas: 2}
       against: [loss, lag]
       cure: recommended
-      how: "reassign every topic that has fewer replicas than the file says, including the internal ones, and wait until that is completed; then raise it for each topic: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=2"
+      how: "reassign every topic that has too few replicas, including the internal ones; each needs as many as the file says, and at least 2; wait until that is completed; then raise it for each topic: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=2"
       cost: writes stop with fewer than two replicas in sync
     - set: {replication_factor: 3}
       against: [outage, loss]

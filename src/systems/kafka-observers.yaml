@@ -21,7 +21,7 @@ offers:
   changes:
     - set: {min.insync.replicas: 3}
       against: [loss, lag]
-      how: "reassign every topic that has fewer replicas than the file says, including the internal ones, and wait until that is completed; then raise it for each topic: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=3"
+      how: "reassign every topic that has too few replicas, including the internal ones; each needs as many as the file says, and at least 3; wait until that is completed; then raise it for each topic: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=3"
       cost: writes stop with fewer than three replicas in sync
     - set: {unclean.leader.election.enable: false}
       against: [loss]

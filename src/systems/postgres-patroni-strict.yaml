@@ -74,10 +74,10 @@ offers:
   see: the Patroni documentation
   drilled_for: [postgres-patroni-strict]
   move: start Patroni there, and wait until the leader's pg_stat_replication shows every standby streaming
-  retire: stop the old member, and wait until the leader's pg_stat_replication shows every standby streaming, and patronictl list a synchronous one
+  retire: stop the old member, and wait until the leader's pg_stat_replication shows every standby streaming, and patronictl list shows a synchronous one
   reconnect: list it in Patroni's configuration; patronictl pause --wait; restart Patroni on each member; patronictl resume --wait
-  add: start Patroni there with the same scope, and wait until the leader's pg_stat_replication shows every standby streaming, and patronictl list a synchronous one
-  replace: start Patroni there with the same scope, and wait until the leader's pg_stat_replication shows every standby streaming, and patronictl list a synchronous one
+  add: start Patroni there with the same scope, and wait until the leader's pg_stat_replication shows every standby streaming, and patronictl list shows a synchronous one
+  replace: start Patroni there with the same scope, and wait until the leader's pg_stat_replication shows every standby streaming, and patronictl list shows a synchronous one
   listed_by_clients: true
   changes:
     - set: {synchronous_commit: "on"}

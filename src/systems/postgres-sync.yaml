@@ -104,20 +104,21 @@ offers:
   source: "PostgreSQL documentation, synchronous_standby_names; pg_basebackup --help; patroni/patroni docs/dynamic_configuration.rst"
   see: the PostgreSQL documentation
   drilled_for: [postgres-sync]
-  prepare: on each server, raise wal_keep_size to at least 1GB, and reload, or a base backup can strand standbys that have no slot
+  prepare: on each server, raise wal_keep_size to at least 1GB, and reload; otherwise, the base backup can remove WAL that a standby without a slot still needs
   move: set up a standby there with its own application_name, and wait until pg_stat_replication shows that every standby has caught up; on each server, list it in synchronous_standby_names, in the old one's place or else first, and reload
   move_named: set up a standby there with application_name={name}, and wait until pg_stat_replication shows that every standby has caught up; on each server, set synchronous_standby_names to '{value}', and reload
   retire: retire the old one
-  add: pg_basebackup -R with its own application_name, start it, and wait until pg_stat_replication shows that every standby has caught up; then, on each server, list it in synchronous_standby_names, and reload
+  add: set up a standby there with its own application_name, and wait until pg_stat_replication shows that every standby has caught up; then, on each server, list it in synchronous_standby_names, and reload
   add_named: set up a standby there, and wait until pg_stat_replication shows that every standby has caught up; it is asynchronous, because synchronous_standby_names stays as it is
   replace: keep the failed server from starting again; set up a standby with its own application_name, and wait until pg_stat_replication shows that every standby has caught up; once there are enough, on each server, set synchronous_standby_names as it was before the failure, with the new one in the failed one's place or else first, and reload
   replace_named: keep the failed server from starting again; set up a standby with application_name={name}, and wait until pg_stat_replication shows that every standby has caught up; on each server, set synchronous_standby_names to '{value}', and reload
   listed_by_clients: true
   changes:
     - set: {system: postgres-patroni-strict, use_pg_rewind: true}
+      members_first: true
       against: [outage, pause]
       how: run it under Patroni, with synchronous_mode and its strict option
-      cost: Patroni and its store have to be run
+      cost: you have to operate Patroni and its consensus store
     - set: {method: any}
       against: [pause]
       how: use ANY instead of FIRST in synchronous_standby_names on each server, and reload

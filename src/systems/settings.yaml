@@ -1570,13 +1570,13 @@
   tuning: [dfs.namenode.maintenance.replication.min]
   vital_roles:
     namenode: &namenodes {needs: majority, if: no other namenode takes over,
-      fix: "list them as a service with the system hdfs-namenodes, and add needs: {namenodes: down}"}
+      fix: "list them as a service with the system hdfs-namenodes, and write 'needs: {namenodes: down}'"}
     master: *namenodes
 - systems: [seaweedfs]
   source: "seaweedfs/seaweedfs README, and issues 1223 and 1327: by default, a filer keeps its metadata on its own disk; read 2027-01"
   vital_roles:
     master: {needs: majority, if: the masters lose their majority,
-      fix: "list them as a service with the system raft, and add needs: {masters: read-only}"}
+      fix: "list them as a service with the system raft, and write 'needs: {masters: read-only}'"}
     filer: {needs: all, if: a filer has the only copy of its metadata, fix: "list the filers as a service that needs this one and their database"}
 - systems: [nomad]
   source: "Nomad, the server block and Autopilot; read 2027-01"
@@ -1607,7 +1607,7 @@
   source: "YugabyteDB, the flags of yb-tserver; YB-Master, which keeps the metadata; read 2027-01"
   vital_roles:
     master: {needs: majority, if: the masters lose their majority or the metadata,
-      fix: "list them as a service with the system raft, and add needs: {masters: no-new-members}"}
+      fix: "list them as a service with the system raft, and write 'needs: {masters: no-new-members}'"}
   effects:
     leader_failure_max_missed_heartbeat_periods: {"[1-9]*": {detect: $(500 * $value)ms}}
 - systems: [cockroachdb]

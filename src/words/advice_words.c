@@ -195,6 +195,8 @@ static void add_domains_and_their_use(struct strbuf *sb, const struct advice *a)
 	if (x->moves)
 		sb_add_phrase(sb, NULL, "%s move {count %u} [replica|replicas]",
 		              x->new_replicas ? " and" : ", to", x->moves);
+	if (x->moves || x->new_replicas)
+		sb_add(sb, " there");
 }
 
 static void add_lacking(struct strbuf *sb, const struct advice *a)
@@ -237,7 +239,18 @@ static void push_line(advice_lines *lines, const char *label, const char *text)
 	vec_push(lines, (struct diag_line){label, text});
 }
 
-/* The values of a service are one line. Each other setting and each role has its own. */
+static void list_roles(struct arena *arena, const struct fix_step *step, bool of_voters,
+                       advice_lines *ret)
+{
+	for (size_t i = 0; i < step->part.change.nedits; i++)
+		if (role_info[step->part.change.edits[i].role].votes == of_voters)
+			push_line(ret, NULL, TEXT(arena, add_edit, step, i));
+}
+
+/*
+ * The values of a service are one line. Each other setting and each role has its own. A member is
+ * excluded before a setting can make writes wait for it.
+ */
 static void fix_step_list_edits(struct arena *arena, const struct fix_step *step, advice_lines *ret)
 {
 	const struct advice *a = &step->part;
@@ -247,6 +260,7 @@ static void fix_step_list_edits(struct arena *arena, const struct fix_step *step
 		push_line(ret, NULL, TEXT(arena, add_member_change, step));
 		return;
 	}
+	list_roles(arena, step, false, ret);
 	ARRAY_EACH(setting, a->change.settings, a->change.nsettings)
 		if (setting->kind == SETTING_VALUE)
 			vec_push(&values, *setting);
@@ -255,8 +269,7 @@ static void fix_step_list_edits(struct arena *arena, const struct fix_step *step
 	ARRAY_EACH(setting, a->change.settings, a->change.nsettings)
 		if (setting->kind != SETTING_VALUE)
 			push_line(ret, NULL, TEXT(arena, add_other_setting, a->model, setting));
-	for (size_t i = 0; i < a->change.nedits; i++)
-		push_line(ret, NULL, TEXT(arena, add_edit, step, i));
+	list_roles(arena, step, true, ret);
 }
 
 static const char *label_of_instruction(enum instruction_kind kind)

@@ -35,15 +35,18 @@ static void instruct(struct instruction_writer *w, enum instruction_kind kind, c
 /* ---- without instructions ---- */
 
 static const char order_of_move[] =
-	"unless the product's procedure differs, add the new copy, wait until it has caught up, update "
-	"any client or peer that lists the old one, hand over if it leads, and only then retire it, "
-	"one move at a time";
+	"unless the product's procedure differs, make one move at a time: add the new copy, and wait "
+	"until it has caught up; update any client or peer that lists the old copy; if the old one "
+	"leads, hand over; only then retire it";
+static const char order_without_adding[] =
+	"the number of members is fixed, so replace one at a time with the product's procedure, and "
+	"wait until the new one has its data";
 const char order_of_replacement[] =
 	"for a member that is down, use the product's procedure for replacing a failed one";
 
 bool instruction_is_safe_order(const char *text)
 {
-	return text_is_any_of(text, order_of_move, order_of_replacement);
+	return text_is_any_of(text, order_of_move, order_without_adding, order_of_replacement);
 }
 
 /*
@@ -276,8 +279,11 @@ static void give_safe_order(struct instruction_writer *w, const struct replica_e
 {
 	if (is_stateless(w))
 		return;
-	instruct(w, INSTRUCTION_SAFE_ORDER,
-	         has_member_failed(w->step, edit) ? order_of_replacement : order_of_move);
+	if (has_member_failed(w->step, edit))
+		instruct(w, INSTRUCTION_SAFE_ORDER, order_of_replacement);
+	else
+		instruct(w, INSTRUCTION_SAFE_ORDER,
+		         w->step->offers->never_adds ? order_without_adding : order_of_move);
 }
 
 static void choose_way_to_move(struct instruction_writer *w, const struct replica_edit *edit,
@@ -428,8 +434,11 @@ static void instruct_to_convert(struct instruction_writer *w)
 	if (!line && w->sv->sem.min_fragments)
 		instruct(w, INSTRUCTION_DOWNTIME,
 		         "writes can fail from this step until the last one, so plan a maintenance window");
-	if (line && w->all.len)
-		w->all.at->text = arena_printf(w->arena, "%s, as follows", w->all.at->text);
+	if (line && w->step->part.nhows) {
+		struct fix_instruction *title = &w->all.at[w->all.len - 1];
+
+		title->text = arena_printf(w->arena, "%s, as follows", title->text);
+	}
 	for (; line && *line; line++)
 		instruct(w, INSTRUCTION_PRODUCT, *line);
 }
@@ -461,19 +470,17 @@ static void explain_backup_interval(struct instruction_writer *w)
 			CAUTION(w, "run its backup every {text %s}", setting->value);
 }
 
-/* Says what a role without a vote means for a standby that a new setting would include. */
+/* Excludes a standby without a vote before a new setting can include it. */
 static void exclude_spared_standbys(struct instruction_writer *w)
 {
 	const struct model_change *change = &w->step->part.change;
 
 	ARRAY_EACH(edit, change->edits, change->nsettings ? change->nedits : 0)
 		if (edit->from == edit->to && !role_info[edit->role].votes)
-			CAUTION(
-				w,
-				edit->role == ROLE_STANDBY ?
-					"keep the standby on {place %u} asynchronous, so that no commit waits for it" :
-					"keep the standby on {place %u} asynchronous, and exclude it from automatic failover",
-				edit->to);
+			CAUTION(w, "from the start, exclude the standby on {place %u} from %s", edit->to,
+			        edit->role == ROLE_STANDBY ?
+			            "synchronous replication, so that no commit waits for it" :
+			            "synchronous replication and from automatic failover");
 }
 
 static const char *how_to_swap(const struct instruction_writer *w)
@@ -539,9 +546,9 @@ fix_instructions fix_instructions_of(struct arena *arena, const struct fix_step 
 	else if (edits_begin_with_swap(part->change.edits, part->change.nedits))
 		instruct(&w, INSTRUCTION_PRODUCT, how_to_swap(&w));
 	instruct_for_copies(&w);
+	exclude_spared_standbys(&w);
 	ARRAY_EACH(how, part->hows, part->nhows)
 		instruct_for_setting(&w, how->text);
-	exclude_spared_standbys(&w);
 	if (!part->nhows)
 		explain_backup_interval(&w);
 	if (step->kind == FIX_CONVERSION)

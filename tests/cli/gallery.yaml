@@ -28,7 +28,7 @@
         aws-startup.yaml:10:15: warning[FL430] can't tell whether 'alb' survives 'az'
            = why: cache needs a majority of sentinels, which the file lacks
                   if they run on the same machines, alb can stop
-           = fix: add them with the system redis-sentinels, and needs: {sentinels: freeze}
+           = fix: add the service 'sentinels' with 'system: redis-sentinels', and write 'needs: {sentinels: freeze}'
 
         aws-startup.yaml:28:15: error[FL202] 'cache' loses up to 1 s of writes if us-east-1a fails
            = why: its primary is there, and the other copies can lag by 1 s
@@ -197,7 +197,7 @@
            |               ^~~~
            = why: redis needs a majority of sentinels, which the file lacks
                   if they run on the same machines, web can stop
-           = fix: add them with the system redis-sentinels, and needs: {sentinels: freeze}
+           = fix: add the service 'sentinels' with 'system: redis-sentinels', and write 'needs: {sentinels: freeze}'
 
         azure-shop.yaml:11:15: error[FL201] 'front-door' stops if westeurope fails
            |
@@ -327,7 +327,7 @@
            = why: it has 1 of 3 replicas left, and needs 2 to write
                   the 2 replicas there can acknowledge a write before the others have it
            = also stops: online-banking
-           = would need: one more datacenter for payments-queue, to move 1 replica
+           = would need: one more datacenter for payments-queue, to move 1 replica there
            = or: to accept the risk, set 'survive: [rack]' for payments-queue
            = even then: 'online-banking' stops if fra fails
 
@@ -445,7 +445,7 @@
                                see: the SQL Server documentation
                                why: 'core-db' stops if fra fails
                                after this fix: 'core-db' can lose writes if fra fails while replicas lag
-          2  payments-queue    get one more datacenter for payments-queue, to move 1 replica
+          2  payments-queue    get one more datacenter for payments-queue, to move 1 replica there
                                why: 'payments-queue' stops if fra fails
                                why: 'payments-queue' may lose writes if fra fails
                                or: to accept the risk, set 'survive: [rack]' for payments-queue
@@ -491,7 +491,7 @@
            |               ^~~~
            = why: sessions needs a majority of sentinels, which the file lacks
                   if they run on the same machines, frontend can stop
-           = fix: add them with the system redis-sentinels, and needs: {sentinels: freeze}
+           = fix: add the service 'sentinels' with 'system: redis-sentinels', and write 'needs: {sentinels: freeze}'
 
           more:  faultline explain FL427 FL430
 
@@ -526,13 +526,13 @@
 
           why:      frontend  it also waits for catalog
           first:    move search from gke-c-2 to gke-c-1
-                      how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time
+                      how: unless the product's procedure differs, make one move at a time: add the new copy, and wait until it has caught up; update any client or peer that lists the old copy; if the old one leads, hand over; only then retire it
                     move checkout from gke-c-2 to a new machine in zone europe-west1-c
                     that isn't enough, because:
                       the file doesn't say where sessions runs in its zone
           instead:  gke-c-2 alone can be drained
           assumes:  for search, its masters are on the 3 nodes of its cluster, as by default
-                    otherwise, add them with the system elasticsearch-masters, and needs: {masters: read-only}
+                    otherwise, add the service 'masters' with 'system: elasticsearch-masters', and write 'needs: {masters: read-only}'
     - run: whatif gke-shop.yaml kill europe-west1-b
       exit: 0
       stdout: |
@@ -575,7 +575,7 @@
                     checkout           redeploy it on a new machine
                     masters of search  force a quorum on gke-d-1 (can lose writes if a lagging member takes over)
           assumes:  for search, its masters are on the 3 nodes of its cluster, as by default
-                    otherwise, add them with the system elasticsearch-masters, and needs: {masters: read-only}
+                    otherwise, add the service 'masters' with 'system: elasticsearch-masters', and write 'needs: {masters: read-only}'
           more:     'faultline revive' has the recovery plan and its precautions
     - run: batches gke-shop.yaml
       exit: 0
@@ -593,7 +593,7 @@
           never:     gke-b-1 and gke-b-2  for any one of them, can't tell whether it is safe
           then:      let the replicas of each batch catch up before the next one
           assumes:   for search, its masters are on the 3 nodes of its cluster, as by default
-                     otherwise, add them with the system elasticsearch-masters, and needs: {masters: read-only}
+                     otherwise, add the service 'masters' with 'system: elasticsearch-masters', and write 'needs: {masters: read-only}'
 
 - name: gallery-hetzner
   why: A whole company's setup. Read expected.out as its author would, after any change of wording.
@@ -927,7 +927,7 @@
            = downtime: writes can fail from this step until the last one, so plan a maintenance window
            = cost: exactly three regions; no transactions or TTL; slower writes
            = cost: writes to sessions then take 80 ms (estimated)
-           = cost: sessions then survives only 1 of its regions failing, instead of 2
+           = cost: sessions then survives only 1 failed region instead of 2
            = or: to accept the risk, set 'may_lose: 1s' for sessions
 
         saas.yaml:13:15: error[FL201] 'dns' stops if us-east-1 fails
@@ -1126,7 +1126,7 @@
 
         university.yaml:31:15: error[FL201] 'scratch' stops if rack1 fails
            = why: it has 4 of 6 replicas left, and needs 5 to write
-           = would need: 3 more racks for scratch, to move 3 replicas
+           = would need: 3 more racks for scratch, to move 3 replicas there
            = or: to accept the risk, set 'survive: {writes: [node], reads: [node], data: [rack]}' for scratch
 
           more:  for the steps, in a safe order: faultline suggest university.yaml
@@ -1144,7 +1144,7 @@
           login      1 of 2 up         no spare
 
           first:  move scratch from osd6 to a new machine in rack1
-                    how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time
+                    how: the number of members is fixed, so replace one at a time with the product's procedure, and wait until the new one has its data
                     see: the Ceph documentation, "Adding/Removing OSDs"
                     cost: scratch then stops and may lose all data if rack1 fails
                   that isn't enough, because:
@@ -1175,7 +1175,7 @@
           first:    hand over slurmctld:
                       stop writes, wait until a standby has them all, shut down the primary, promote that standby, and let all others follow it
                     move slurmdb from head1 to head2
-                      how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time
+                      how: unless the product's procedure differs, make one move at a time: add the new copy, and wait until it has caught up; update any client or peer that lists the old copy; if the old one leads, hand over; only then retire it
                     that isn't enough, because:
                       home would pause
           instead:  login1, osd1, osd2 or cn01 can be drained

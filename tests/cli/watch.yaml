@@ -199,7 +199,7 @@
 
         members:1:1: error[FL201] 'galera' stops if db1 fails
           = why: it has 1 of 2 replicas left, and needs 2 to write
-          = would need: one more node for galera, to add 2 replicas
+          = would need: one more node for galera, to add 2 replicas there
 
           more:  --verbose shows each finding in its file
 
@@ -409,7 +409,7 @@
           |                                                             ^~~~~~
           = why: it has 1 of 3 replicas left, and needs 2 to write
                  the 2 replicas there can acknowledge a write before the others have it
-          = would need: 2 more nodes for s, to add 2 replicas
+          = would need: 2 more nodes for s, to add 2 replicas there
           = or: to accept the risk, set 'survive: [node]' for s
 
           more:  --verbose shows all failures and details
@@ -425,7 +425,7 @@
           |                                                             ^~~~~~
           = why: it has 1 of 3 replicas left, and needs 2 to write
                  the 2 replicas there can acknowledge a write before the others have it
-          = would need: 2 more nodes for s, to add 2 replicas
+          = would need: 2 more nodes for s, to add 2 replicas there
           = or: to accept the risk, set 'survive: [node]' for s
 
           more:  --verbose shows all failures and details

@@ -2,6 +2,7 @@
 #ifndef OUTPUT_SUGGEST_SUGGEST_TEXT_H
 #define OUTPUT_SUGGEST_SUGGEST_TEXT_H
 
+#include "analysis/unknowns/unknown_lists.h"
 #include "advice/moves/suggest.h"
 #include "base/shell_words.h"
 #include "output/suggest/numbered_steps.h"
@@ -58,6 +59,7 @@ struct plan_extent {
 	VEC(uint32_t) left;        /* services that miss a requirement after the edit plan */
 	bool has_unfixed;          /* some still do after all edits */
 	place_list skipped_hosts;  /* see advice_find_skipped_host() */
+	unknown_list named_unknowns; /* those that have a step */
 	struct table is_left;      /* private */
 };
 /* Adds a service to `left` once. It can be NO_SERVICE. */

@@ -203,8 +203,8 @@ static void add_unknown_about_nodes(struct loader *l, const struct lacking_servi
 	else
 		d.assumes = arena_printf(arena, "its %s are on the %u nodes of its cluster, as by default",
 		                         p->service.text, (unsigned)nodes);
-	d.fix = arena_printf(arena, "otherwise, add them with the system %s, and needs: {%s: %s}",
-	                     p->system.text, p->service.text, p->mode.text);
+	d.fix = arena_printf(arena, "otherwise, " ADD_NEEDED_SERVICE, p->service.text, p->system.text,
+	                     p->service.text, p->mode.text);
 	if (has_imported_shards(l, s) && p->run.text)
 		d.fix = arena_printf(arena, "otherwise, add the output of: %s", p->run.text);
 	d.pos = s->pos;
@@ -235,8 +235,8 @@ static void suspect_own_cluster(struct loader *l, const struct lacking_service *
 	                      str_text(m->strings, s->name), p->service.text);
 	d.assumes = arena_printf(&m->arena, "a majority of %s", p->service.text);
 	d.worse = "it is a cluster of its own";
-	d.fix = arena_printf(&m->arena, "add them with the system %s, and needs: {%s: %s}",
-	                     p->system.text, p->service.text, p->mode.text);
+	d.fix = arena_printf(&m->arena, ADD_NEEDED_SERVICE, p->service.text, p->system.text,
+	                     p->service.text, p->mode.text);
 	d.pos = s->pos;
 	vec_push(&l->unknowns, d);
 }

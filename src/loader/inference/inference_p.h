@@ -126,4 +126,7 @@ void doubt_missing_tiebreakers(struct loader *l);
 /* Makes a doubt of an unlisted control plane if it has only two domains of some level to run in. */
 void doubt_control_plane(struct loader *l, const struct service *s, struct unknown *u);
 
+/* The format of the fix for a service that the file lacks: its name, system, name and mode. */
+#define ADD_NEEDED_SERVICE "add the service '%s' with 'system: %s', and write 'needs: {%s: %s}'"
+
 #endif

@@ -78,7 +78,7 @@ static void suspect_need_of_part(struct loader *l, struct unknown *u, uint32_t p
 	u->need = (struct suspected_need){.service = part, .mode = NEED_DOWN};
 	u->assumes = arena_printf(&m->arena, "the replicas of %s", name);
 	u->text = u->worse = NULL;
-	u->fix = arena_printf(&m->arena, "add needs: [%s]", name);
+	u->fix = arena_printf(&m->arena, "write 'needs: [%s]'", name);
 }
 
 static bool is_doubt_at(const struct unknown *u, uint32_t service, struct src_pos key)

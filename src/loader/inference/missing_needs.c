@@ -286,10 +286,10 @@ static struct unknown describe_service(struct loader *l, const struct service *s
 	d.is_plausible = d.need.members || d.need.service != NO_SERVICE;
 	d.run = arena_strdup_or_null(&m->arena, p->run.text);
 	if (d.need.service == NO_SERVICE)
-		d.fix = arena_printf(&m->arena, "add them with the system %s, and needs: {%s: %s}",
-		                     p->system.text, p->service.text, p->mode.text);
+		d.fix = arena_printf(&m->arena, ADD_NEEDED_SERVICE, p->service.text, p->system.text,
+		                     p->service.text, p->mode.text);
 	else
-		d.fix = arena_printf(&m->arena, "add needs: {%s: %s}",
+		d.fix = arena_printf(&m->arena, "write 'needs: {%s: %s}'",
 		                     str_text(m->strings, l->services.at[d.need.service].name),
 		                     p->mode.text);
 	if (!d.is_plausible && product_has_same_word(&p->also, "control-plane"))
@@ -349,7 +349,7 @@ static const char *how_to_settle_spread(struct loader *l, const struct service *
 		sb_addf(&fix, "keep a copy on each machine, with '%s: %u'; or ", REPLICATION_FACTOR,
 		        machines);
 	if (slot)
-		sb_addf(&fix, "make sure that %.*s%s%s; then ", (int)(slot - condition), condition,
+		sb_addf(&fix, "check that %.*s%s%s; if so, ", (int)(slot - condition), condition,
 		        level_noun(level), slot + strlen("LEVEL"));
 	else
 		sb_addf(&fix, "if you pick the machines by %s, ", level);

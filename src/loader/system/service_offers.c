@@ -339,7 +339,8 @@ static void add_larger_keyspace(const struct system_use *u, const struct keyspac
 					 .settings = arena_copy(&u->l->builder.model->arena, &setting, sizeof(setting)),
 					 .nsettings = 1,
 					 .against = LOSS | OUTAGE,
-					 .how = "ALTER KEYSPACE to 3 replicas, then nodetool repair --full"});
+					 .how = "ALTER KEYSPACE to 3 replicas, then run nodetool repair --full on each "
+					        "node in turn; until that ends, reads can miss data"});
 }
 
 /* With `like`, `system` is only a label, so another pattern goes into `like`. */

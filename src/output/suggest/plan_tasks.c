@@ -9,6 +9,7 @@
 #include "words/fix_instructions.h"
 #include "words/outcome_text.h"
 #include "words/unit_words.h"
+#include "words/unknown_words.h"
 
 typedef VEC(struct model_change) task_changes;
 
@@ -238,10 +239,21 @@ static bool has_other_task(const struct suggestions *s, const struct advice *a, 
 	return false;
 }
 
+/* Returns whether a note only repeats what a step asks the user to state. */
+static bool repeats_fact_task(const struct suggestions *s, const struct advice_note *note)
+{
+	ARRAY_EACH(doubt, s->doubts, note->kind == NOTE_REMAINS ? s->nunknowns : 0)
+		if (!(*doubt)->advice && (*doubt)->hint && strstr(note->text, (*doubt)->hint))
+			return true;
+	return false;
+}
+
 static bool is_note_needless(const struct task_writer *w, const struct advice *a,
                              const struct advice_note *note)
 {
 	if (note->is_if_alone || (note->origin && table_first(&w->notes, note->origin) != TABLE_END))
+		return true;
+	if (a->kind == ADVICE_ACCEPTS && repeats_fact_task(w->found, note))
 		return true;
 	return note->problem && !a->is_alternative && has_other_task(w->found, a, note->problem);
 }
@@ -431,14 +443,34 @@ static void add_rest_of_finding(struct task_writer *w, const struct diag *d)
 		document_line(w->doc, LABEL_FIX, "none was found for {text %s}", d->service);
 }
 
-/* A hint can refer to what is unknown, so that comes first. */
+/* Indexes the model's unknowns by the sentences that name them. */
+static void index_unknowns(struct document *doc, struct table *ret)
+{
+	for (uint32_t i = 0; i < doc->model->nunknowns; i++) {
+		const char *text = TEXT(&doc->arena, sb_add_unknown, doc->model, &doc->model->unknowns[i]);
+
+		table_find_or_add(ret, hash_text(0, text), i);
+	}
+}
+
+/* A hint can refer to what is unknown, so that comes first. A step is for the service to edit. */
 static void add_fact_tasks(struct task_writer *w)
 {
+	const struct model *m = w->doc->model;
+	CLEANUP(table_release) struct table index = {0};
+
+	if (w->found->nunknowns)
+		index_unknowns(w->doc, &index);
 	for (size_t i = 0; i < w->found->nunknowns; i++) {
 		const struct diag *d = w->found->doubts[i];
-		const uint32_t service = suggest_service_of_finding(w->doc->model, d);
+		const uint32_t at = table_first(&index, hash_text(0, w->found->unknowns[i]));
+		const struct unknown *u = at == TABLE_END ? NULL : &m->unknowns[table_value(&index, at)];
+		const uint32_t service = u && u->service != NO_SERVICE ? service_owner(m, u->service) :
+		                                                         suggest_service_of_finding(m, d);
 		const char *step = document_text(w->doc, "unknown: %s", w->found->unknowns[i]);
 
+		if (u)
+			vec_push(&w->extent.named_unknowns, u);
 		if (d->advice) /* its fix is a task already */
 			document_line(w->doc, LABEL_UNKNOWN, "%s", w->found->unknowns[i]);
 		else if (add_single_step(w, TASK_STATES_FACT, service, step) && d->hint)

@@ -14,7 +14,7 @@ void plan_extent_leave(struct plan_extent *extent, uint32_t service, bool is_unf
 
 void plan_extent_release(struct plan_extent *extent)
 {
-	free_all(extent->left.at, extent->skipped_hosts.at);
+	free_all(extent->left.at, extent->skipped_hosts.at, extent->named_unknowns.at);
 	table_release(&extent->is_left);
 }
 

@@ -506,7 +506,7 @@ void suggest_describe(const struct suggest_facts *f, struct step_numbers *number
 	add_way_to_empty(f, doc);
 	CLEANUP(free_pointer) bool *required = services_behind_requirements(doc->model);
 
-	document_add_other_guesses(doc, required, &(unknown_list){0});
+	document_add_other_guesses(doc, required, &plan.named_unknowns);
 }
 
 void suggest_print_with_plan(FILE *out, struct document *doc, const struct listed_plan *plan,

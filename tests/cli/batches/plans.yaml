@@ -236,7 +236,7 @@
           unknown:   orders needs a majority of controllers, which the file lacks
           find out:  run:
                        kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication
-                     or add them with the system kraft, and needs: {controllers: freeze}
+                     or add the service 'controllers' with 'system: kraft', and write 'needs: {controllers: freeze}'
                      or, if you know better, add: --assume kafka-controllers
           first:     batch 4  hand over billing:
                                 stop writes, wait until a standby has them all, shut down the primary, promote that standby, and let all others follow it
@@ -263,7 +263,7 @@
             {"service": "sessions", "name": "sessions", "left": 2, "needed": 2, "why": "2 of 3 replicas are available, 2 are needed to write"},
             {"service": "orders", "name": "orders-0", "left": 2, "needed": 2, "why": "2 of 3 in-sync replicas are available, 2 are needed to write"}], "first": [
             {"service": "billing", "command": "stop writes, wait until a standby has them all, shut down the primary, promote that standby, and let all others follow it"}]}], "cannot": [], "doubts": [
-          {"id": "kafka-controllers", "service": "orders", "text": "orders needs a majority of controllers, which the file lacks", "reading": "service", "run": "kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication", "fix": "add them with the system kraft, and needs: {controllers: freeze}", "decides": true}]}
+          {"id": "kafka-controllers", "service": "orders", "text": "orders needs a majority of controllers, which the file lacks", "reading": "service", "run": "kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication", "fix": "add the service 'controllers' with 'system: kraft', and write 'needs: {controllers: freeze}'", "decides": true}]}
     - run: batches ../../../topologies/example.yaml --pause 2m
       exit: 0
       stdout: |

@@ -442,7 +442,7 @@
       mentions: |
         etcd.shop 1 2 | etcd.shop w2 w4 | w1
       says: |
-        how: etcdctl member add --learner, start it, wait until member promote succeeds
+        how: run etcdctl member add --learner, and start the new member; wait until member promote succeeds, which can take several tries, and then wait 10 s
     - run: can nodes.json agent.json drain w1
       exit: 1
       facts: |

@@ -443,7 +443,7 @@
       says: |
         no: b2 can't be drained. Too little headroom would be left.
         orders would not survive 1 more failure
-        how: run kafka-reassign-partitions.sh --execute, and wait until --verify reports it as completed; do the same for unlisted partitions with these brokers, in every topic, including internal ones such as __consumer_offsets and __transaction_state
+        how: run kafka-reassign-partitions.sh --execute, and wait until --verify reports it as completed; then do the same for the partitions on these brokers that the file doesn't list, in every topic, including internal ones such as __consumer_offsets and __transaction_state
     # archive survives one further failure now, but not two: the answer is no, as with --headroom 1
     - run: can all-up.yaml drain b6 --headroom 2
       exit: 1

@@ -53,7 +53,7 @@
         one OSD at 95% stops the writes of all pools
         1 replica of vms is not replaced: ceph waits for r1, because the whole rack has failed
         2 replicas of vms are not replaced: ceph has no other host that its anti-affinity allows
-        add them with the system raft, and needs: {monitors: freeze}
+        add the service 'monitors' with 'system: raft', and write 'needs: {monitors: freeze}'
     - run: whatif input.yaml kill h1 then repair --format json
       exit: 0
       facts: |
@@ -141,7 +141,7 @@
         recent writes may be lost: the leader has failed, and only it was guaranteed to have them
         db2 is the busiest: 0% before, perhaps 120% afterward
         1 other may be over capacity
-        add them with the system etcd, and needs: {etcd: read-only}
+        add the service 'etcd' with 'system: etcd', and write 'needs: {etcd: read-only}'
     # with 'replication_factor', the system chooses the followers, so no other order is suggested
     - run: check chosen.yaml --quiet --select FL314
       exit: 1

@@ -696,7 +696,7 @@
   exit: 0
   says: |
     passed: 1 requirement is met while replicas are in sync (2 notes)
-    app then survives only 1 of its nodes failing, instead of 2
+    app then survives only 1 failed node instead of 2
   not_text: ['app then stops if']
 
 - name: first-of-two-fullest-zones-is-named

@@ -315,7 +315,7 @@
            |               ^~~~~~~~~~~~~~~~
            = why: it has 1 of 3 replicas left, and needs 2 to write
                   the 2 replicas there can acknowledge a write before the others have it
-           = would need: 2 more ::debug::levels for ::add-mask::s, to add 2 replicas
+           = would need: 2 more ::debug::levels for ::add-mask::s, to add 2 replicas there
 
           more:  --verbose shows all failures and details
 
@@ -323,7 +323,7 @@
     - run: check --format github azure.yaml
       exit: 1
       stdout: |
-        ::error file=check-names-like-commands/azure.yaml,line=4,endLine=4,col=39,endColumn=41,title=FL201 a service does not survive a required failure::check-names-like-commands/azure.yaml:4:39: FL201 '##vso\x5btask.complete]x' stops if az a fails%0Ait has 1 of 2 replicas left, and needs 2 to write%0Awould need: a third AZ for ##vso\x5btask.complete]x, to add a replica%0Aor: to accept the risk, set 'survive: {data: [az]}' for ##vso\x5btask.complete]x
+        ::error file=check-names-like-commands/azure.yaml,line=4,endLine=4,col=39,endColumn=41,title=FL201 a service does not survive a required failure::check-names-like-commands/azure.yaml:4:39: FL201 '##vso\x5btask.complete]x' stops if az a fails%0Ait has 1 of 2 replicas left, and needs 2 to write%0Awould need: a third AZ for ##vso\x5btask.complete]x, to add a replica there%0Aor: to accept the risk, set 'survive: {data: [az]}' for ##vso\x5btask.complete]x
         ::notice file=check-names-like-commands/azure.yaml,line=4,endLine=4,col=3,endColumn=26,title=FL401 an even number of voters::check-names-like-commands/azure.yaml:4:3: FL401 '##vso\x5btask.complete]x' has an even number of voters%0A2 voters tolerate no more failures than 1%0Ait has no 'system', so it counts as a Raft group%0Afix: set 'system: stateless' for an app, or 'system: keepalived' for a shared address
         1 error, 1 note in 1 file
     - run: check --format json input.yaml
@@ -331,9 +331,9 @@
       stdout: |
         {"faultline": 1, "files": [
           {"file": "input.yaml", "diagnostics": [
-            {"code": "FL201", "severity": "error", "line": 10, "column": 15, "service": "::add-mask::s", "group": "::add-mask::s", "domains": ["/::error::a", "/::error::b"], "message": "'::add-mask::s' stops if ::error::a and ::error::b fail", "details": ["it has 1 of 3 replicas left, and needs 2 to write"], "hint": "get 2 more ::debug::levels for ::add-mask::s, to add 2 replicas", "advice": [
+            {"code": "FL201", "severity": "error", "line": 10, "column": 15, "service": "::add-mask::s", "group": "::add-mask::s", "domains": ["/::error::a", "/::error::b"], "message": "'::add-mask::s' stops if ::error::a and ::error::b fail", "details": ["it has 1 of 3 replicas left, and needs 2 to write"], "hint": "get 2 more ::debug::levels for ::add-mask::s, to add 2 replicas there", "advice": [
               {"kind": "lacks", "lacks": {"service": "::add-mask::s", "level": "::debug::level", "count": 2, "replicas": 2, "moves": 0}}]},
-            {"code": "FL202", "severity": "error", "line": 10, "column": 15, "service": "::add-mask::s", "group": "::add-mask::s", "domains": ["/::error::a", "/::error::b"], "message": "'::add-mask::s' may lose writes if ::error::a and ::error::b fail", "details": ["the 2 replicas there can acknowledge a write before the others have it"], "hint": "get 2 more ::debug::levels for ::add-mask::s, to add 2 replicas", "advice": [
+            {"code": "FL202", "severity": "error", "line": 10, "column": 15, "service": "::add-mask::s", "group": "::add-mask::s", "domains": ["/::error::a", "/::error::b"], "message": "'::add-mask::s' may lose writes if ::error::a and ::error::b fail", "details": ["the 2 replicas there can acknowledge a write before the others have it"], "hint": "get 2 more ::debug::levels for ::add-mask::s, to add 2 replicas there", "advice": [
               {"kind": "lacks", "lacks": {"service": "::add-mask::s", "level": "::debug::level", "count": 2, "replicas": 2, "moves": 0}}]}], "services": [
             {"name": "::add-mask::s", "groups": 1, "tolerance": {"writes": {"::debug::level": 1}, "reads": {"::debug::level": 1}, "data": {"::debug::level": 1}}}], "assumes": [
             {"id": "system", "service": "::add-mask::s", "text": "Raft for '::add-mask::s', since no 'system' is set; an app needs 'system: stateless'", "fix": "set 'system'"}]}], "summary": {"errors": 2, "warnings": 0, "notes": 0}}
@@ -347,12 +347,12 @@
             <testcase classname="check-names-like-commands/input" name="FL201 ::add-mask::s: survive 2 ::debug::level" file="check-names-like-commands/input.yaml" line="10">
               <failure message="&apos;::add-mask::s&apos; stops if ::error::a and ::error::b fail" type="FL201">check-names-like-commands/input.yaml:10:15: error: &apos;::add-mask::s&apos; stops if ::error::a and ::error::b fail
         it has 1 of 3 replicas left, and needs 2 to write
-        would need: 2 more ::debug::levels for ::add-mask::s, to add 2 replicas</failure>
+        would need: 2 more ::debug::levels for ::add-mask::s, to add 2 replicas there</failure>
             </testcase>
             <testcase classname="check-names-like-commands/input" name="FL202 ::add-mask::s: survive 2 ::debug::level" file="check-names-like-commands/input.yaml" line="10">
               <failure message="&apos;::add-mask::s&apos; may lose writes if ::error::a and ::error::b fail" type="FL202">check-names-like-commands/input.yaml:10:15: error: &apos;::add-mask::s&apos; may lose writes if ::error::a and ::error::b fail
         the 2 replicas there can acknowledge a write before the others have it
-        would need: 2 more ::debug::levels for ::add-mask::s, to add 2 replicas</failure>
+        would need: 2 more ::debug::levels for ::add-mask::s, to add 2 replicas there</failure>
             </testcase>
             <system-out>check-names-like-commands/input.yaml assumes: Raft for &apos;::add-mask::s&apos;, since no &apos;system&apos; is set; an app needs &apos;system: stateless&apos;</system-out>
           </testsuite>
@@ -499,7 +499,7 @@
           |                                    ^~
           = why: it has 1 of 3 replicas left, and needs 2 to write
                  the 2 replicas there can acknowledge a write before the others have it
-          = would need: a third AZ for orders, to move 1 replica
+          = would need: a third AZ for orders, to move 1 replica there
           = or: to accept the risk, set 'survive: [node]' for orders
 
           more:  --verbose shows all failures and details
@@ -515,7 +515,7 @@
           |                                    ^~
           = why: it has 1 of 3 replicas left, and needs 2 to write
                  the 2 replicas there can acknowledge a write before the others have it
-          = would need: a third AZ for orders, to move 1 replica
+          = would need: a third AZ for orders, to move 1 replica there
           = or: to accept the risk, set 'survive: [node]' for orders
 
           more:  --verbose shows all failures and details
@@ -531,7 +531,7 @@
           |                                    ^~
           = why: it has 1 of 3 replicas left, and needs 2 to write
                  the 2 replicas there can acknowledge a write before the others have it
-          = would need: a third AZ for orders, to move 1 replica
+          = would need: a third AZ for orders, to move 1 replica there
           = or: to accept the risk, set 'survive: [node]' for orders
 
           more:  --verbose shows all failures and details
@@ -566,7 +566,7 @@
           |               ^~~~
           = why: it has 1 of 3 replicas left, and needs 2 to write
                  the 2 replicas there can acknowledge a write before the others have it
-          = would need: a third 地域 for 注文, to move 1 replica
+          = would need: a third 地域 for 注文, to move 1 replica there
           = or: to accept the risk, set 'survive: [機械]' for 注文
 
           more:  --verbose shows all failures and details
@@ -589,11 +589,11 @@
       stdout: |
         {"faultline": 1, "files": [
           {"file": "input.yaml", "diagnostics": [
-            {"code": "FL201", "severity": "error", "line": 6, "column": 15, "service": "注文", "group": "群", "domains": ["/東京"], "message": "'群' stops if 東京 fails", "details": ["it has 1 of 3 replicas left, and needs 2 to write"], "hint": "get a third 地域 for 注文, to move 1 replica", "alternative": "to accept the risk, set 'survive: [機械]' for 注文", "advice": [
+            {"code": "FL201", "severity": "error", "line": 6, "column": 15, "service": "注文", "group": "群", "domains": ["/東京"], "message": "'群' stops if 東京 fails", "details": ["it has 1 of 3 replicas left, and needs 2 to write"], "hint": "get a third 地域 for 注文, to move 1 replica there", "alternative": "to accept the risk, set 'survive: [機械]' for 注文", "advice": [
               {"kind": "lacks", "lacks": {"service": "注文", "level": "地域", "count": 1, "replicas": 0, "moves": 1}},
               {"kind": "accept", "is_alternative": true, "edits": [
                 {"do": "set", "service": "注文", "key": "survive", "value": "[機械]"}]}]},
-            {"code": "FL202", "severity": "error", "line": 6, "column": 15, "service": "注文", "group": "群", "domains": ["/東京"], "message": "'群' may lose writes if 東京 fails", "details": ["the 2 replicas there can acknowledge a write before the others have it"], "hint": "get a third 地域 for 注文, to move 1 replica", "alternative": "to accept the risk, set 'survive: [機械]' for 注文", "advice": [
+            {"code": "FL202", "severity": "error", "line": 6, "column": 15, "service": "注文", "group": "群", "domains": ["/東京"], "message": "'群' may lose writes if 東京 fails", "details": ["the 2 replicas there can acknowledge a write before the others have it"], "hint": "get a third 地域 for 注文, to move 1 replica there", "alternative": "to accept the risk, set 'survive: [機械]' for 注文", "advice": [
               {"kind": "lacks", "lacks": {"service": "注文", "level": "地域", "count": 1, "replicas": 0, "moves": 1}},
               {"kind": "accept", "is_alternative": true, "edits": [
                 {"do": "set", "service": "注文", "key": "survive", "value": "[機械]"}]}]}], "services": [

@@ -339,7 +339,7 @@
     input.yaml:9:14: warning[FL430] even with its error fixed, 'asynchronous' may not survive 'az'
       = why: asynchronous needs a majority of the servers of its consensus store, which the file lacks
              if they run on the same machines, asynchronous can stop
-      = fix: add them with the system etcd, and needs: {etcd: read-only}
+      = fix: add the service 'etcd' with 'system: etcd', and write 'needs: {etcd: read-only}'
 
     input.yaml:9:14: error[FL202] 'asynchronous' loses up to 30 s of writes if eu-a fails
       = why: its primary is there, and the other copies can lag by 30 s
@@ -365,7 +365,7 @@
        = fix: add a replica of synchronous on c3
        = or: to accept the risk, set 'rto: 35m' and 'rpo: 30s' for synchronous
        = if: a recovery by hand is good enough
-       = even then: can't tell whether 'synchronous' survives 'az'; add them with the system etcd, and needs: {etcd: read-only}
+       = even then: can't tell whether 'synchronous' survives 'az'; add the service 'etcd' with 'system: etcd', and write 'needs: {etcd: read-only}'
 
     input.yaml:29:14: error[FL204] 'web' stops if eu-a fails
        = why: it needs shop

@@ -10,7 +10,7 @@
   steps:
     - run: check FILE
       exit: 1
-      text: ["FL430", "if they run on the same machines", "add needs: \\{k8s-etcd: read-only\\}"]
+      text: ["FL430", "if they run on the same machines", "write .needs: \\{k8s-etcd: read-only\\}"]
     - run: can FILE drain a1
       exit: 1
       text: ["can't tell", "same machines"]
@@ -60,7 +60,7 @@
   steps:
     - run: check FILE
       exit: 1
-      text: ["if it needs narrow, vms can stop", "if it uses wide, add needs: \\{wide: down\\}"]
+      text: ["if it needs narrow, vms can stop", "if it uses wide, write .needs: \\{wide: down\\}"]
     - run: can FILE drain c --may-stop narrow
       exit: 1
       text: ["if it needs narrow"]

@@ -150,7 +150,7 @@
     - run: check FILE
       exit: 1
       text: ["move log from a. to b1", "move log from a. to c1", "after this fix: can't tell .*; write the 'replication_factor'"]
-      not_text: ["remains", "add them with the system kraft"]
+      not_text: ["remains", "with 'system: kraft'"]
 
 - name: no-swap-of-assigned-roles
   why: Patroni chooses its synchronous standby itself.
@@ -212,14 +212,14 @@
       text: ["'consistency: LOCAL_QUORUM'"]
     - run: whatif FILE kill DC2
       exit: 0
-      text: ['way out: +bring back DC2\n +or read and write with LOCAL_QUORUM']
+      text: ['way out: +bring back DC2\n +or let all clients read and write with consistency level LOCAL_QUORUM']
     - run: revive FILE kill DC2
       exit: 0
-      text: ["read and write with LOCAL_QUORUM"]
+      text: ["read and write with consistency level LOCAL_QUORUM"]
     - run: whatif FILE kill DC2 a1 a2
       exit: 0
       text: ["consistency level ONE"]
-      not_text: ["with LOCAL_QUORUM"]
+      not_text: ["with consistency level LOCAL_QUORUM"]
     - run: whatif FILE kill DC1 DC2
       exit: 0
       text: ["ks"]

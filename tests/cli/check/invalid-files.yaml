@@ -677,10 +677,10 @@
          services:
         -  orders:
         +  # planned: move orders-0 from n2 to n4 (step 1)
-        +  #   how: unless the product's procedure differs, add the new copy,
-        +  #     wait until it has caught up, update any client or peer that lists the
-        +  #     old one, hand over if it leads, and only then retire it,
-        +  #     one move at a time
+        +  #   how: unless the product's procedure differs, make one move at a time:
+        +  #     add the new copy, and wait until it has caught up;
+        +  #     update any client or peer that lists the old copy; if the old one leads,
+        +  #     hand over; only then retire it
         +  orders:
              survive: [az]
              shards:

@@ -69,7 +69,7 @@
     run 0 check p.yaml
     design "$db" "$(auth 'a1, b1, c1' 1)" >p.yaml
     run 1 check p.yaml
-    says 'add needs: .system_auth.'
+    says 'write .needs: .system_auth..'
     change p.yaml 's/survive:/needs: [system_auth], &/'
     run 1 check p.yaml
     says FL204

@@ -164,11 +164,11 @@
   steps:
     - run: check FILE
       exit: 1
-      text: ['cost: inventory then survives only 1 of its regions failing']
-      not_text: ['of its (zones|nodes) failing']
+      text: ['cost: inventory then survives only 1 failed region']
+      not_text: ['failed (zone|node)s? instead']
     - run: check FILE --format json
       exit: 1
-      text: ['1 of its regions failing']
+      text: ['1 failed region']
 
 - name: no-move-that-a-new-instance-makes-needless
   why: The third instance, which app needs anyway, also gets lb through the loss of zone a.

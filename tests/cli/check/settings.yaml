@@ -27,7 +27,7 @@
             - synchronous_standby_names lists the standbys: synchronous_standby_names is ANY 2 (..., FIRST 2 (... or 2 (...
             - commits are on disk, with fsync: fsync is on
           cache (redis-sentinel):
-            - a majority of sentinels (add them with the system redis-sentinels, and needs: {sentinels: freeze})
+            - a majority of sentinels (add the service 'sentinels' with 'system: redis-sentinels', and write 'needs: {sentinels: freeze}')
             - snapshots are the only copy on disk: appendonly is no
             - snapshots are enabled: save is not empty
             - the primary accepts writes without replicas: min-replicas-to-write is 0
@@ -239,7 +239,7 @@
         Assumptions:
           orders (kafka):
             - its topics have several replicas
-            - a majority of controllers (add them with the system kraft, and needs: {controllers: freeze})
+            - a majority of controllers (add the service 'controllers' with 'system: kraft', and write 'needs: {controllers: freeze}')
             - producers wait for all in-sync replicas, with acks=all: acks is -1 or all
             - no replica that lacks records becomes leader: unclean.leader.election.enable is false
             - the cluster has eligible leader replicas, as new ones do since 4.1: eligible.leader.replicas.version is 1
@@ -537,9 +537,9 @@
       stdout: |
         {"$schema": "https://json.schemastore.org/sarif-2.1.0.json", "version": "2.1.0", "runs": [
           {"columnKind": "unicodeCodePoints", "results": [
-            {"ruleId": "FL201", "ruleIndex": 0, "level": "error", "message": {"text": "'no-reason' stops if z1 fails\nit has 1 of 3 replicas left, and needs 2 to write\nwould need: a third AZ for no-reason, to move 1 replica\nor: to accept the risk, set 'survive: [node]' for no-reason"}, "locations": [
+            {"ruleId": "FL201", "ruleIndex": 0, "level": "error", "message": {"text": "'no-reason' stops if z1 fails\nit has 1 of 3 replicas left, and needs 2 to write\nwould need: a third AZ for no-reason, to move 1 replica there\nor: to accept the risk, set 'survive: [node]' for no-reason"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 17, "startColumn": 15, "endLine": 17, "endColumn": 17}}}], "partialFingerprints": {"faultlineFinding/v1": "b30a76a349997ffad6bc3b275abc55114182014612356bfcca6c88bf4601704e"}, "properties": {"service": "no-reason", "group": "no-reason", "domains": ["/r/z1"]}},
-            {"ruleId": "FL202", "ruleIndex": 1, "level": "error", "message": {"text": "'no-reason' may lose writes if z1 fails\nthe 2 replicas there can acknowledge a write before the others have it\nwould need: a third AZ for no-reason, to move 1 replica\nor: to accept the risk, set 'survive: [node]' for no-reason"}, "locations": [
+            {"ruleId": "FL202", "ruleIndex": 1, "level": "error", "message": {"text": "'no-reason' may lose writes if z1 fails\nthe 2 replicas there can acknowledge a write before the others have it\nwould need: a third AZ for no-reason, to move 1 replica there\nor: to accept the risk, set 'survive: [node]' for no-reason"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 17, "startColumn": 15, "endLine": 17, "endColumn": 17}}}], "partialFingerprints": {"faultlineFinding/v1": "061dfad1a5993dfead21a280370b13e7c4ee09c3c522c7d6bc4230337c3446f3"}, "properties": {"service": "no-reason", "group": "no-reason", "domains": ["/r/z1"]}},
             {"ruleId": "FL413", "ruleIndex": 2, "level": "note", "message": {"text": "ignore comment has no effect: no reason given\nfix: add a reason: '-- reason'"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 17, "startColumn": 24, "endLine": 17, "endColumn": 48}}}], "partialFingerprints": {"faultlineFinding/v1": "ee336c3cdfbe2fad4aacb5735a46225e6913f859e7dc56bc21ee554c0fbdbf17"}},
@@ -575,9 +575,9 @@
       stdout: |
         {"$schema": "https://json.schemastore.org/sarif-2.1.0.json", "version": "2.1.0", "runs": [
           {"columnKind": "unicodeCodePoints", "results": [
-            {"ruleId": "FL201", "ruleIndex": 0, "level": "error", "message": {"text": "'no-reason' stops if z1 fails\nit has 1 of 3 replicas left, and needs 2 to write\nwould need: a third AZ for no-reason, to move 1 replica\nor: to accept the risk, set 'survive: [node]' for no-reason"}, "locations": [
+            {"ruleId": "FL201", "ruleIndex": 0, "level": "error", "message": {"text": "'no-reason' stops if z1 fails\nit has 1 of 3 replicas left, and needs 2 to write\nwould need: a third AZ for no-reason, to move 1 replica there\nor: to accept the risk, set 'survive: [node]' for no-reason"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 17, "startColumn": 15, "endLine": 17, "endColumn": 17}}}], "partialFingerprints": {"faultlineFinding/v1": "b30a76a349997ffad6bc3b275abc55114182014612356bfcca6c88bf4601704e"}, "properties": {"service": "no-reason", "group": "no-reason", "domains": ["/r/z1"]}},
-            {"ruleId": "FL202", "ruleIndex": 1, "level": "error", "message": {"text": "'no-reason' may lose writes if z1 fails\nthe 2 replicas there can acknowledge a write before the others have it\nwould need: a third AZ for no-reason, to move 1 replica\nor: to accept the risk, set 'survive: [node]' for no-reason"}, "locations": [
+            {"ruleId": "FL202", "ruleIndex": 1, "level": "error", "message": {"text": "'no-reason' may lose writes if z1 fails\nthe 2 replicas there can acknowledge a write before the others have it\nwould need: a third AZ for no-reason, to move 1 replica there\nor: to accept the risk, set 'survive: [node]' for no-reason"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 17, "startColumn": 15, "endLine": 17, "endColumn": 17}}}], "partialFingerprints": {"faultlineFinding/v1": "061dfad1a5993dfead21a280370b13e7c4ee09c3c522c7d6bc4230337c3446f3"}, "properties": {"service": "no-reason", "group": "no-reason", "domains": ["/r/z1"]}},
             {"ruleId": "FL413", "ruleIndex": 2, "level": "note", "message": {"text": "ignore comment has no effect: no reason given\nfix: add a reason: '-- reason'"}, "locations": [
               {"physicalLocation": {"artifactLocation": {"uri": "check-ignores/input.yaml"}, "region": {"startLine": 17, "startColumn": 24, "endLine": 17, "endColumn": 48}}}], "partialFingerprints": {"faultlineFinding/v1": "ee336c3cdfbe2fad4aacb5735a46225e6913f859e7dc56bc21ee554c0fbdbf17"}},
@@ -640,13 +640,13 @@
             <testcase classname="check-ignores/input" name="FL201 no-reason: survive az" file="check-ignores/input.yaml" line="17">
               <failure message="&apos;no-reason&apos; stops if z1 fails" type="FL201">check-ignores/input.yaml:17:15: error: &apos;no-reason&apos; stops if z1 fails
         it has 1 of 3 replicas left, and needs 2 to write
-        would need: a third AZ for no-reason, to move 1 replica
+        would need: a third AZ for no-reason, to move 1 replica there
         or: to accept the risk, set &apos;survive: [node]&apos; for no-reason</failure>
             </testcase>
             <testcase classname="check-ignores/input" name="FL202 no-reason: survive az" file="check-ignores/input.yaml" line="17">
               <failure message="&apos;no-reason&apos; may lose writes if z1 fails" type="FL202">check-ignores/input.yaml:17:15: error: &apos;no-reason&apos; may lose writes if z1 fails
         the 2 replicas there can acknowledge a write before the others have it
-        would need: a third AZ for no-reason, to move 1 replica
+        would need: a third AZ for no-reason, to move 1 replica there
         or: to accept the risk, set &apos;survive: [node]&apos; for no-reason</failure>
             </testcase>
             <testcase classname="check-ignores/input" name="FL413" file="check-ignores/input.yaml" line="17">
@@ -1516,7 +1516,7 @@
           crm (cloudnative-pg):
             - its old primary follows the new one, which takes use_pg_rewind or a rebuild
             - the operator, which has one pod by default, is up to promote a standby
-            - the etcd servers of the Kubernetes API (add them with the system etcd, and needs: {kubernetes: freeze})
+            - the etcd servers of the Kubernetes API (add the service 'kubernetes' with 'system: etcd', and write 'needs: {kubernetes: freeze}')
             - replication is asynchronous: number is 0 or missing
             - any instance can be promoted: failoverQuorum is false or missing
             - commits wait for a standby: synchronous_commit is on, remote_apply or remote_write
@@ -1525,7 +1525,7 @@
             - synchronous_mode in the file isn't modeled
           audit (kafka-acks1):
             - its topics have several replicas
-            - a majority of controllers (add them with the system kraft, and needs: {controllers: freeze})
+            - a majority of controllers (add the service 'controllers' with 'system: kraft', and write 'needs: {controllers: freeze}')
             - acks is 1, as in the file
             - no replica that lacks records becomes leader: unclean.leader.election.enable is false
             - the cluster has eligible leader replicas, as new ones do since 4.1: eligible.leader.replicas.version is 1

@@ -350,8 +350,8 @@
 
          Later, by hand, on the real servers
          - etcd
-             how:  one at a time: etcdctl member add --learner, start it, wait until member promote
-                   succeeds, and then 10 s more
+             how:  one at a time: run etcdctl member add --learner, and start the new member; wait until
+                   member promote succeeds, which can take several tries, and then wait 10 s
              how:  give clients the new address, with a rolling restart if they need one
              how:  if the old one leads, hand over: etcdctl move-leader MEMBER-ID
              how:  then run etcdctl member remove for the old one

@@ -849,7 +849,7 @@
       text: ['fix: +add a replica of flat on zk-1.; downtime: reconfig is off']
       not_text: ['how:', 'see:']
     - run: render ../../../topologies/zookeeper-three-regions.yaml --size 200x50 --keys 'jj<Del><Enter>S'
-      text: ['how: +start the server', 'see: +the Apache ZooKeeper documentation']
+      text: ['how: +start the new server', 'see: +the Apache ZooKeeper documentation']
 
 - name: explorer-local-quorum-has-a-short-caption
   why: The column is too narrow for "1 of 2 datacenters", and must not stay blank.

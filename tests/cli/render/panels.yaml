@@ -492,8 +492,8 @@
 
          Later, by hand, on the real servers
          - orders
-             how:  unless the product's procedure differs, add the
-                   new copy, wait until it has caught up, update
+             how:  unless the product's procedure differs, make
+                   one move at a time: add the new copy, and wait
          lines 1 to 8 of 11
          ─ Nothing real is touched. ───────────────────────────────
          Enter apply all to the simulation   ? help   Esc back
@@ -508,9 +508,9 @@
 
          Later, by hand, on the real servers
          - orders
-             how:  unless the product's procedure differs, add the
-                   new copy, wait until it has caught up, update
-                   any client or peer that lists the old one, hand
+             how:  unless the product's procedure differs, make
+                   one move at a time: add the new copy, and wait
+                   until it has caught up; update any client or
          lines 1 to 8 of 10
          ─ Nothing real is touched. ───────────────────────────────
          Enter apply all to the simulation   ? help   Esc back
@@ -1026,7 +1026,7 @@
 
           NO SPARE   2 of 3 services have no spare.  rack-3 failed.
 
-         ─ Problems and details ───────────────────────────────── lines 1 to 17 of 28 ─
+         ─ Problems and details ───────────────────────────────── lines 1 to 17 of 29 ─
         > Quorum      Now  Data  RPO  RTO
           primary up  ok   safe  0    0
           a2  up  leader, in rack-1
@@ -1169,12 +1169,12 @@
           k3  DEAD  standby, in z3, which failed
           why:      2 of 3 replicas are up
           assumes:  db keeps a majority of the servers of its consensus store
-                    add them with the system etcd, and needs: {etcd: read-only}
+                    add the service 'etcd' with 'system: etcd', and write 'needs:
+                    {etcd: read-only}'
 
           Next failures that would hurt:
           node k1  in doubt, would lose 30 s, pauses 40 s
           node k2  in doubt
-
 
          - start > kill z3 ------------------------------------------------------------
          arrows choose   R heal z3   f filter   u undo   > sort   ? help   q quit

@@ -17,9 +17,9 @@
              why:  'sessions' stops if zone-a fails
              cost: writes take 1.5 ms instead of 1 ms (estimated)
          - add a replica of billing on b4
+         - set 'role: standby' for billing on d1
          - set 'system: sync-standby', 'failover: auto' and 'fencing: quorum' for
            billing
-         - set 'role: standby' for billing on d1
              why:  'billing' stops if zone-a fails
              cost: commits wait for a standby
              cost: billing then loses up to 1 s of writes if virginia fails
@@ -27,7 +27,7 @@
              why:  so that 'faultline check' requires it from now on
 
          Later, by hand, on the real servers
-         lines 1 to 16 of 25
+         lines 1 to 16 of 26
          ─ start › kill zone-a ────────────────────────────────────────────────────────
          ↑↓ scroll   Enter apply all to the simulation   ? help   Esc back
       exit: 0

@@ -135,7 +135,7 @@
     with() { printf 'faultline: 1\nlevels: [zone, host]\ntopology: {a: [n1], b: [n2], c: [n3]}\nservices:\n  db: {system: %s, replicas: [n1, n2, n3], survive: {writes: [zone]}}\n' "$1" >case.yaml; }
     with postgres
     run 0 suggest case.yaml
-    grep -A1 'list each replication slot' out | grep -q 'start Patroni on the running primary'
+    grep -A2 'list each replication slot' out | grep -q 'start Patroni on the running primary'
     says_once 'see: the Patroni documentation'
     with redis
     run 0 suggest case.yaml
@@ -147,7 +147,7 @@
     with() { printf 'faultline: 1\nlevels: [zone, host]\ntopology: {a: [n1, n2], b: [n3], c: [n4]}\n%b\nservices:\n  db: {system: %s, replicas: [%s], survive: [zone]}\n' "$3" "$1" "$2" >case.yaml; }
     with mysql-group-replication 'n1, n2, n3'
     run 0 suggest case.yaml
-    says 'hand over if it leads, and only then retire it'
+    says 'if the old one leads, hand over; only then retire it'
     with vault 'n1, n2, n3, n4'
     run 0 suggest case.yaml
     says 'remove the voter'

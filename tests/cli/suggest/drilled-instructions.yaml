@@ -6,7 +6,7 @@
       with "system: $system, replicas: [n1, n2, n3], anti_affinity: {zone: 1}"
       run 0 suggest case.yaml
       says_once 'how: '
-      says "how: unless the product's procedure differs, add the new copy"
+      says "how: unless the product's procedure differs, make one move at a time: add the new copy"
       says_once "see: .*$vendor"
       run 0 suggest case.yaml --after 'kill n2'
       says_once 'how: '

@@ -451,10 +451,10 @@
          services:
         -  kv: {survive: [az], replicas: [n1, n2, n3]}
         +  # planned: move kv from n2 to n4 (step 1)
-        +  #   how: unless the product's procedure differs, add the new copy,
-        +  #     wait until it has caught up, update any client or peer that lists the
-        +  #     old one, hand over if it leads, and only then retire it,
-        +  #     one move at a time
+        +  #   how: unless the product's procedure differs, make one move at a time:
+        +  #     add the new copy, and wait until it has caught up;
+        +  #     update any client or peer that lists the old copy; if the old one leads,
+        +  #     hand over; only then retire it
         +  kv: {survive: [az], replicas: [n1, n4, n3]}
       stderr: |
         faultline: kv: writes take 1.5 ms instead of 1 ms (estimated)
@@ -479,9 +479,9 @@
         +  # planned: move orders-5 from b2 to b4 (step 6)
         +  #   how: run kafka-reassign-partitions.sh --execute,
         +  #     and wait until --verify reports it as completed;
-        +  #     do the same for unlisted partitions with these brokers, in every topic,
-        +  #     including internal ones such as __consumer_offsets and
-        +  #     __transaction_state
+        +  #     then do the same for the partitions on these brokers that the file
+        +  #     doesn't list, in every topic, including internal ones such as
+        +  #     __consumer_offsets and __transaction_state
         +  #   see: the Apache Kafka documentation, "Basic Kafka Operations"
         +  orders:
              system: kafka

@@ -93,7 +93,7 @@
   exit: 0
   text:
     - "1  store  set 'replication_factor: 3'"
-    - "2  logs  unknown: .*\n +fix: make sure that broker.rack named[^']*'s rack[^']*'broker.rack:\\s+rack'"
+    - "2  logs  unknown: .*\n +fix: check that broker.rack named[^']*'s rack[^']*'broker.rack:\\s+rack'"
   not_text: ['left out']
 
 - name: long-plan-folds-its-middle
@@ -134,3 +134,17 @@
     - run: render commented.yaml --keys 'S<Enter>E' --size 100x40
       exit: 0
       text: [A comment still mentions a2]
+
+- name: a-missing-fact-is-one-step-of-its-own-service
+  why: The doubt is about a requirement of api, but the fact belongs to log. No footer repeats it.
+  yaml: |
+    faultline: 1
+    levels: [zone, host]
+    topology: {a: [n1], b: [n2], c: [n3]}
+    services:
+      log: {system: kafka, min_insync: 2, replicas: [n1, n2, n3]}
+      api: {system: stateless, replicas: [n1, n2], needs: [log], survive: [zone]}
+  run: suggest FILE
+  exit: 0
+  text: ["1  log  unknown: the file doesn't say how many copies"]
+  not_text: ['assumes:']

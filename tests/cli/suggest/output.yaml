@@ -24,9 +24,9 @@
           # planned: move orders-5 from b2 to b4 (step 6)
           #   how: run kafka-reassign-partitions.sh --execute,
           #     and wait until --verify reports it as completed;
-          #     do the same for unlisted partitions with these brokers, in every topic,
-          #     including internal ones such as __consumer_offsets and
-          #     __transaction_state
+          #     then do the same for the partitions on these brokers that the file
+          #     doesn't list, in every topic, including internal ones such as
+          #     __consumer_offsets and __transaction_state
           #   see: the Apache Kafka documentation, "Basic Kafka Operations"
           orders:
             system: kafka
@@ -74,9 +74,9 @@
         +  # planned: move orders-5 from b2 to b4 (step 6)
         +  #   how: run kafka-reassign-partitions.sh --execute,
         +  #     and wait until --verify reports it as completed;
-        +  #     do the same for unlisted partitions with these brokers, in every topic,
-        +  #     including internal ones such as __consumer_offsets and
-        +  #     __transaction_state
+        +  #     then do the same for the partitions on these brokers that the file
+        +  #     doesn't list, in every topic, including internal ones such as
+        +  #     __consumer_offsets and __transaction_state
         +  #   see: the Apache Kafka documentation, "Basic Kafka Operations"
         +  orders:
              system: kafka
@@ -151,9 +151,10 @@
         levels: [az, broker]‹0d›
         topology: {a: [b1, b2], b: [b3], c: [b4]}‹0d›
         # planned: move kv from b2 to b4 (step 1)‹0d›
-        #   how: unless the product's procedure differs, add the new copy,‹0d›
-        #     wait until it has caught up, update any client or peer that lists the old‹0d›
-        #     one, hand over if it leads, and only then retire it, one move at a time‹0d›
+        #   how: unless the product's procedure differs, make one move at a time:‹0d›
+        #     add the new copy, and wait until it has caught up;‹0d›
+        #     update any client or peer that lists the old copy; if the old one leads,‹0d›
+        #     hand over; only then retire it‹0d›
         services: {kv: {spread: {az: 1}, replicas: [b1, b4, b3]}} # no end of line
       stderr: |
         faultline: kv: writes take 1.5 ms instead of 1 ms (estimated)
@@ -172,10 +173,10 @@
         +  # planned: move p-3 from n2 to n4 (step 3)
         +  # planned: move q-1 of p from n2 to n3 (step 4)
         +  # planned: move q-2 of p from n2 to n3 (step 5)
-        +  #   how: unless the product's procedure differs, add the new copy,
-        +  #     wait until it has caught up, update any client or peer that lists the
-        +  #     old one, hand over if it leads, and only then retire it,
-        +  #     one move at a time
+        +  #   how: unless the product's procedure differs, make one move at a time:
+        +  #     add the new copy, and wait until it has caught up;
+        +  #     update any client or peer that lists the old copy; if the old one leads,
+        +  #     hand over; only then retire it
         +  p:
              spread: {rack: 1}
              shards:
@@ -228,9 +229,9 @@
         +  # planned: move orders-2 of kafka-min2 from broker-6 to broker-5 (step 2)
         +  #   how: run kafka-reassign-partitions.sh --execute,
         +  #     and wait until --verify reports it as completed;
-        +  #     do the same for unlisted partitions with these brokers, in every topic,
-        +  #     including internal ones such as __consumer_offsets and
-        +  #     __transaction_state
+        +  #     then do the same for the partitions on these brokers that the file
+        +  #     doesn't list, in every topic, including internal ones such as
+        +  #     __consumer_offsets and __transaction_state
         +  #   see: the Apache Kafka documentation, "Basic Kafka Operations"
         +  kafka-min2:                         # topics with min.insync.replicas=2
              spread: {az: 1}
@@ -338,14 +339,15 @@
       stdout: |
         --- a/needs.yaml
         +++ b/needs.yaml
-        @@ -2,5 +2,13 @@
+        @@ -2,5 +2,14 @@
          levels: [rack, node]
          topology: {r1: [n1, n2], r2: [n3], r3: [n4]}
          services:
         -  db: {system: etcd, replicas: [n1, n2, n3]}
         +  # planned: move db from n2 to n4 (step 1)
-        +  #   how: etcdctl member add --learner, start it,
-        +  #     wait until member promote succeeds, and then 10 s more
+        +  #   how: run etcdctl member add --learner, and start the new member;
+        +  #     wait until member promote succeeds, which can take several tries,
+        +  #     and then wait 10 s
         +  #   how: give clients such as app the new address,
         +  #     with a rolling restart if they need one
         +  #   how: if the old one leads, hand over: etcdctl move-leader MEMBER-ID
@@ -361,8 +363,9 @@
         topology: {r1: [n1, n2], r2: [n3], r3: [n4]}
         services:
           # planned: move db from n2 to n4 (step 1)
-          #   how: etcdctl member add --learner, start it,
-          #     wait until member promote succeeds, and then 10 s more
+          #   how: run etcdctl member add --learner, and start the new member;
+          #     wait until member promote succeeds, which can take several tries,
+          #     and then wait 10 s
           #   how: give clients such as app the new address,
           #     with a rolling restart if they need one
           #   how: if the old one leads, hand over: etcdctl move-leader MEMBER-ID
@@ -447,7 +450,7 @@
           2  orders  move orders-2 from b2 to a3 (b to a)
           3  orders  move orders-2 from b3 to c1 (b to c)
           4  orders  move orders-3 from a2 to b2 (a to b)
-                     how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time
+                     how: unless the product's procedure differs, make one move at a time: add the new copy, and wait until it has caught up; update any client or peer that lists the old copy; if the old one leads, hand over; only then retire it
                      why: 'orders-1' stops if az a fails
                      cost: writes take 1.5 ms instead of 1 ms (estimated)
           5  kv      move kv-0 from a2 to c2 (a to c)
@@ -477,7 +480,7 @@
         fixable: moving 1 replica meets all requirements.
 
           1  kv  move kv-0 from a2 to c2 (a to c)
-                 how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time
+                 how: unless the product's procedure differs, make one move at a time: add the new copy, and wait until it has caught up; update any client or peer that lists the old copy; if the old one leads, hand over; only then retire it
                  why: 'kv-0' stops if az a fails
                  cost: writes take 1.5 ms instead of 1 ms (estimated)
 
@@ -489,7 +492,7 @@
         fixable: moving 1 replica meets all requirements.
 
           1  kv  move kv-0 from a2 to re (a to c)
-                 how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time
+                 how: unless the product's procedure differs, make one move at a time: add the new copy, and wait until it has caught up; update any client or peer that lists the old copy; if the old one leads, hand over; only then retire it
                  why: 'kv-0' stops if az a fails
                  cost: writes take 1.5 ms instead of 1 ms (estimated)
 
@@ -507,7 +510,7 @@
                      how: for a member that is down, use the product's procedure for replacing a failed one
           4  orders  move orders-2 from b2 to a3 (b to a)
           5  orders  move orders-2 from b3 to c1 (b to c)
-                     how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time
+                     how: unless the product's procedure differs, make one move at a time: add the new copy, and wait until it has caught up; update any client or peer that lists the old copy; if the old one leads, hand over; only then retire it
                      cost: writes take 1.5 ms instead of 1 ms (estimated)
 
           assumes:  Raft for orders and kv, since no 'system' is set
@@ -525,7 +528,7 @@
                  cost: kv then stops if az c fails
                  cost: kv then may lose writes if az c fails
                  still misses: survive: az, survive: rack
-          6  kv  get 2 more AZs for kv, to move 5 replicas
+          6  kv  get 2 more AZs for kv, to move 5 replicas there
                  why: it can use only 1 AZ
 
           risk:     too few replicas are left to copy the data of kv-0
@@ -544,7 +547,7 @@
           6  orders  move orders-3 from a4 to b3 (a to b)
                      how: for a member that is down, use the product's procedure for replacing a failed one
           7  orders  move orders-2 from b2 to c1 (b to c)
-                     how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time
+                     how: unless the product's procedure differs, make one move at a time: add the new copy, and wait until it has caught up; update any client or peer that lists the old copy; if the old one leads, hand over; only then retire it
                      still misses: spread: {az: 1}, survive: az
           8  orders  get one more AZ for orders
                      why: it has 3 replicas, and can use only 2 AZs
@@ -586,10 +589,10 @@
         +  #   how: for a member that is down, use the product's procedure for replacing
         +  #     a failed one
         +  # planned: move orders-2 from b2 to c1 (step 7)
-        +  #   how: unless the product's procedure differs, add the new copy,
-        +  #     wait until it has caught up, update any client or peer that lists the
-        +  #     old one, hand over if it leads, and only then retire it,
-        +  #     one move at a time
+        +  #   how: unless the product's procedure differs, make one move at a time:
+        +  #     add the new copy, and wait until it has caught up;
+        +  #     update any client or peer that lists the old copy; if the old one leads,
+        +  #     hand over; only then retire it
         +  #   then: the first member of each shard counts as its leader;
         +  #     if another one leads, hand over, or list it first
         +  orders:
@@ -623,10 +626,10 @@
                  cost: t then also stops reads if az b fails
                  cost: t then also stops reads if az a is cut off
                  cost: the hook faultline-no-worse will refuse this fix
-          4  s   get a third AZ for s, to move 1 replica
+          4  s   get a third AZ for s, to move 1 replica there
                  why: 's0' breaks anti-affinity: 2 replicas in az a
                  or: to accept the risk, set 'spread: {az: 2}' for s
-          5  e   get a third AZ for e, to move 1 replica
+          5  e   get a third AZ for e, to move 1 replica there
                  why: 's0' breaks anti-affinity: spans 2 AZs
                  or: to accept the risk, set 'spread: {az: 2}' for e
 
@@ -638,9 +641,9 @@
         {"faultline": 1, "file": "no-way.yaml", "moves": [], "groups": [], "impossible": [
           {"service": "kv", "name": "kv-0", "why": "'survive: az': in 2 AZs, a failure can leave 2 of 5, and it needs 3", "instead": ["get a third AZ for kv"], "proven": true},
           {"service": "kv", "name": "kv-1", "why": "'survive: az': it needs all of its replicas", "instead": ["get a third AZ for kv"], "proven": true},
-          {"service": "s", "name": "s0", "why": "'spread: {az: 1}': it has 3 replicas, and can use only 2 AZs", "instead": ["get a third AZ for s, to move 1 replica", "to accept the risk, set 'spread: {az: 2}' for s"], "proven": true},
+          {"service": "s", "name": "s0", "why": "'spread: {az: 1}': it has 3 replicas, and can use only 2 AZs", "instead": ["get a third AZ for s, to move 1 replica there", "to accept the risk, set 'spread: {az: 2}' for s"], "proven": true},
           {"service": "t", "name": "s0", "why": "'survive: node': it needs all of its replicas", "instead": ["add a replica of s0 of t on b2; set 'write: majority' for t; cost: t then also stops reads if az b fails; cost: t then also stops reads if az a is cut off; cost: the hook faultline-no-worse will refuse this fix"], "proven": true},
-          {"service": "e", "name": "s0", "why": "'spread: {az: at least 3}': it can use only 2 AZs", "instead": ["get a third AZ for e, to move 1 replica", "to accept the risk, set 'spread: {az: 2}' for e"], "proven": true}], "advice": [
+          {"service": "e", "name": "s0", "why": "'spread: {az: at least 3}': it can use only 2 AZs", "instead": ["get a third AZ for e, to move 1 replica there", "to accept the risk, set 'spread: {az: 2}' for e"], "proven": true}], "advice": [
           {"kind": "lacks", "lacks": {"service": "kv", "level": "az", "count": 1, "replicas": 0, "moves": 1}},
           {"kind": "lacks", "lacks": {"service": "s", "level": "az", "count": 1, "replicas": 0, "moves": 1}},
           {"kind": "accept", "is_alternative": true, "edits": [
@@ -664,7 +667,7 @@
       stdout: |
         not fixable by edits: s needs your decision.
 
-          1  s  get one more AZ for s, to move 2 replicas
+          1  s  get one more AZ for s, to move 2 replicas there
                 why: 's' stops if roof fails
                 why: 's' may lose all data if roof fails
 
@@ -735,7 +738,7 @@
         fixable: moving 1 replica meets all requirements.
 
           1  db  move db from n3 to n7 (az-1 to az-3)
-                 how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time
+                 how: unless the product's procedure differs, make one move at a time: add the new copy, and wait until it has caught up; update any client or peer that lists the old copy; if the old one leads, hand over; only then retire it
                  why: 'app' stops if az-1 fails
                  cost: writes take 1.5 ms instead of 1 ms (estimated)
 
@@ -771,7 +774,7 @@
         partly fixable: 1 edit fixes g; e needs your decision.
 
           1  g  move g from n2 to x2 (a to c)
-                how: unless the product's procedure differs, add the new copy, wait until it has caught up, update any client or peer that lists the old one, hand over if it leads, and only then retire it, one move at a time
+                how: unless the product's procedure differs, make one move at a time: add the new copy, and wait until it has caught up; update any client or peer that lists the old copy; if the old one leads, hand over; only then retire it
                 why: 'g' stops if az a fails
                 cost: writes take 1.5 ms instead of 1 ms (estimated)
 
@@ -787,15 +790,16 @@
       stdout: |
         --- a/quotes.yaml
         +++ b/quotes.yaml
-        @@ -2,4 +2,11 @@
+        @@ -2,4 +2,12 @@
          levels: [az, node]
          topology: {a: ['srv 1', 'srv 2'], b: [n1], c: [n2]}
          services:
         -  s: {system: etcd, survive: [az], replicas: ['srv 1', n1, n2]}
         +  # planned: move s from srv 1 to srv 2 (step 1)
-        +  #   how: etcdctl member remove the failed member first;
-        +  #     then member add --learner, start it, wait until member promote succeeds,
-        +  #     and then 10 s more
+        +  #   how: run etcdctl member remove for the failed member first;
+        +  #     then run member add --learner, and start the new one;
+        +  #     wait until member promote succeeds, which can take several tries,
+        +  #     and then wait 10 s
         +  #   how: give clients the new address, with a rolling restart if they need one
         +  #   see: the etcd documentation
         +  #   then: if the leader isn't n1, list it first
@@ -808,7 +812,7 @@
         fixable: 1 edit meets all requirements.
 
           1  config  add a replica of config on c1
-                     how: one at a time: etcdctl member add --learner, start it, wait until member promote succeeds, and then 10 s more
+                     how: one at a time: run etcdctl member add --learner, and start the new member; wait until member promote succeeds, which can take several tries, and then wait 10 s
                      how: give clients the new address, with a rolling restart if they need one
                      see: the etcd documentation
                      why: 'config' stops if az a fails

@@ -120,7 +120,7 @@
     - shell: "echo 'scenarios: {as-found: [kill a2 c1]}' >>case.yaml"
     - run: suggest FILE --write
       exit: 0
-      text: ['move db from a2 to c2\n +how: etcdctl member remove the failed member first']
+      text: ['move db from a2 to c2\n +how: run etcdctl member remove for the failed member first']
 
 - name: a-plan-leaves-ignored-findings-alone
   yaml: *crowded

@@ -111,7 +111,7 @@
       db: {system: patroni, replicas: [a, b, d], needs: [dcs], survive: [zone]}
   run: suggest FILE
   exit: 0
-  text: ["set 'synchronous_mode: true'", "set 'role: learner' for db on zone d", keep the standby on d asynchronous, --write saves]
+  text: ["set 'synchronous_mode: true'", "set 'role: learner' for db on zone d", "exclude the standby on d from synchronous .*\n +how: patronictl edit-config", --write saves]
 
 - name: a-coordinator-leaves-a-region-of-two-zones
   why: Without its third vote, the plan would trade a missed requirement for a doubt that nothing in the region settles.
@@ -159,3 +159,30 @@
     from=$(sed -n 's/.*planned: move kv from \(a[12]\) to c1.*/\1/p' f.yaml)
     says "2  web  add an instance of web on $from"
     run 0 check f.yaml
+
+- name: minio-stays-in-its-region
+  why: MinIO doesn't support erasure coding across regions (minio/minio issue 10269), and a pool can't take another server.
+  shell: |
+    with() { printf 'faultline: 1\nlevels: [region, zone, host]\ntopology: {us: {a: [a1, a2], b: [b1], c: [c1]%s}, eu: {w: [w1]}}\nservices:\n  s: {system: minio, drives: 1, replicas: [a1, a2, b1, c1], survive: [zone]}\n' "$1" >case.yaml; }
+    with ''
+    run 0 suggest case.yaml
+    says 'get a new zone in us for s'
+    lacks w1
+    with ', d: [d1]'
+    run 0 suggest case.yaml
+    says 'move s from a. to d1'
+    says 'replace one at a time'
+    lacks 'add the new copy'
+
+- name: strict-patroni-comes-after-its-standbys
+  why: With one standby, strict mode stops writes whenever that standby restarts, as it must for Patroni.
+  yaml: |
+    faultline: 1
+    levels: [zone, host]
+    topology: {a: [n1], b: [n2], c: [n3]}
+    services:
+      db: {system: postgres-sync, replicas: [n1, n2], survive: [zone], rpo: 0, rto: 2m}
+  run: suggest FILE
+  exit: 0
+  text: ["2  db  add a replica of db on n3", "3  db  set 'system: postgres-patroni-strict'.*\n +how: run it under Patroni.*, as follows"]
+  not_text: [downtime]

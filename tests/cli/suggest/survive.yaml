@@ -55,7 +55,7 @@
     - shell: cp case.yaml before.yaml
     - run: suggest FILE --survive zone --write
       exit: 0
-      text: ["^nothing saved", "log .*topics", "kv could use bastion", "cache replicates asynchronously"]
+      text: ["^nothing saved", "log .*topics", "kv could use bastion", "cache replicates to other zones asynchronously"]
     - shell: cmp case.yaml before.yaml
 
 - name: survive-keeps-what-the-key-has

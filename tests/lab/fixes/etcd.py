@@ -20,7 +20,7 @@ class EtcdFixer(Fixer):
               FixDrill('promote', 'n1 | n2 | n3', service('etcd', 2, 'learner', survive=SITE), 'kill a')]
 
     def ways(self) -> dict[str, Callable[[str], None]]:
-        return {'etcdctl member add --learner': self.move, 'one at a time': self.grow, 'etcdctl member remove': self.shrink,
+        return {'run etcdctl member add --learner': self.move, 'one at a time': self.grow, 'etcdctl member remove': self.shrink,
                 'etcdctl member promote': self.promote_learners}
 
     def set_up(self) -> None:

@@ -113,7 +113,7 @@ class PostgresFixer(PostgresOperator):
                        sections={'shared': {'feed': {'members': ['n2']}}})]
 
     def ways(self) -> dict[str, Callable[[str], None]]:
-        return {'set up a': self.change_members, 'pg_basebackup -R': self.change_members, 'give each server': self.list_servers,
+        return {'set up a': self.change_members, 'give each server': self.list_servers,
                 'raise the number': self.raise_number, 'use ANY': self.use_any, 'set synchronous_commit': self.wait_for_standbys,
                 'on each server, raise wal_keep_size': lambda how: self.keep_wal(how, self.members)}
 

@@ -14,8 +14,8 @@ class EtcdOperator:
         self.fixer, self.etcd, self.members = fixer, etcd, members
 
     def ways(self) -> dict[str, Way]:
-        return {'etcdctl member add --learner': self.add, 'then run etcdctl member remove': self.remove,
-                'etcdctl member remove, then stop it': self.remove, 'etcdctl member remove the failed member first': self.replace}
+        return {'run etcdctl member add --learner': self.add, 'then run etcdctl member remove': self.remove,
+                'etcdctl member remove, then stop it': self.remove, 'run etcdctl member remove for the failed member first': self.replace}
 
     def control(self, words: str, *, but: str = '', on: str = '') -> str:
         host = on or next(member for member in self.members if member in self.etcd.on() and member != but)

@@ -44,10 +44,17 @@ class Servers(DefaultPatroni):
         self.start_plain(primary)
         self.sql(primary, 'CREATE ROLE replicator REPLICATION LOGIN')
         for member in standbys:
-            self.run(member, 'pg_basebackup', '-d', f'host={primary} user=replicator application_name={member}', '-R', '-c', 'fast')
-            self.start_plain(member)
+            self.copy_primary(member)
+        if self.settings()['system'] == 'postgres-sync':
+            self.list_standbys(self.members, standbys)
+
+    def copy_primary(self, member: str) -> None:
+        self.run(member, 'pg_basebackup', '-d', f'host={self.members[0]} user=replicator application_name={member}', '-R', '-c', 'fast')
+        self.start_plain(member)
+
+    def list_standbys(self, servers: list[str], standbys: list[str]) -> None:
         names = f'{self.settings().get("method", "first").upper()} 1 ({", ".join(standbys)})'
-        for member in self.members if self.settings()['system'] == 'postgres-sync' else []:
+        for member in servers:
             self.sql(member, f"ALTER SYSTEM SET {NAMES} = '{names}'", 'SELECT pg_reload_conf()')
 
     def run(self, member: str, program: str, *arguments: str) -> None:
@@ -87,6 +94,7 @@ class PatroniPlans(PlanFixer):
                         others=etcd_on('n1 n2 n3')),
               PlanDrill('adopt-single', 'n1 | n2 | n3', service('postgres', 1, survive=SITE, rpo='1m', rto='2m'), 'kill a'),
               PlanDrill('adopt-and-move', 'n1 n2 | n3 | n4', service('postgres-streaming', 2, survive=SITE, rpo=0, rto='2m'), 'kill a'),
+              PlanDrill('adopt-synchronous', 'n1 | n2 | n3', service('postgres-streaming', 2, survive=SITE, rpo='10s', rto='2m'), 'kill a'),
               PlanDrill('adopt-asynchronous', 'n1 | n2 | n3', service('postgres-streaming', 2, **ASYNCHRONOUS), 'kill a'),
               PlanDrill('adopt-single-asynchronous', 'n1 | n2 | n3', service('postgres', 1, **ASYNCHRONOUS), 'kill a'),
               PlanDrill('adopt-pair', 'n1 | n2 | n3', service('postgres-sync', 2, survive=SITE, rpo=0, rto='2m'), 'kill a'),
@@ -126,9 +134,10 @@ class PatroniPlans(PlanFixer):
                 'then stop the old member': self.retire, 'run PostgreSQL under Patroni': self.choose_mode,
                 'run it under Patroni': self.choose_mode, 'first, let all clients find the leader': self.list_all_hosts,
                 "disable PostgreSQL's own service unit": self.adopt_primary, 'do the same on each standby': self.adopt_standbys,
-                'on each server, ': self.reset_names, 'run patronictl restart': self.restart_all,
-                "in Patroni's bootstrap.dcs": self.declare_settings, 'in bootstrap.dcs': self.allow_rewind,
-                "wait until the leader's": self.await_standbys}
+                'on each server, run': self.reset_names, 'run patronictl restart': self.restart_all,
+                "in Patroni's bootstrap.dcs": self.declare_settings, 'there, also set': self.allow_rewind,
+                "wait until the leader's": self.await_standbys, 'on each server, raise wal_keep_size': self.keep_wal,
+                'set up a': self.add_plain, 'then retire the old': self.retire_plain}
 
     def control(self, words: str, *but: str) -> None:
         must('Success' in self.shell(self.running(*but)[0], f'patronictl -c patroni.yaml {words}'))
@@ -175,6 +184,21 @@ class PatroniPlans(PlanFixer):
         self.control('resume --wait')
 
     # ---- running servers ----
+
+    def keep_wal(self, _step: Step, _how: str) -> None:
+        for member in self.running():
+            self.cluster.sql(member, "ALTER SYSTEM SET wal_keep_size = '1GB'", 'SELECT pg_reload_conf()')
+
+    def add_plain(self, step: Step, how: str) -> None:
+        self.cluster.copy_primary(step.new)
+        self.roles[step.new] = 'voter'
+        self.wait(how, 'every standby has caught up', lambda: set(self.running('n1')) <= self.cluster.standbys())
+        if f'list it in {NAMES}' in how:
+            self.cluster.list_standbys(self.running(), self.running('n1'))
+
+    def retire_plain(self, step: Step, _how: str) -> None:
+        self.cluster.run(step.old, 'pg_ctl', 'stop')
+        self.forget(step.old)
 
     def start_service(self, step: Step) -> None:
         self.cluster.stores = self.fix.hosts_of(step.service)

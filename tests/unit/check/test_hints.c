@@ -182,7 +182,7 @@ static const struct row {
 	{"FL201", S("survive: az, replicas: [a1]"),
      "add a replica of s on b2; add a replica of s on c1"},
 	{"FL201", S("survive: {writes: 2 az}, replicas: [a1, b1, c1]"),
-     "get 2 more AZs for s, to add 2 replicas"},
+     "get 2 more AZs for s, to add 2 replicas there"},
 	{"FL201", S("survive: az, write: all, read: all, replicas: [a1, b1, c1]"),
      "set 'write: majority' and 'read: majority' for s"},
 	{"FL201",
@@ -196,9 +196,9 @@ static const struct row {
      "add a replica of s on c1; set 'system: sync-standby', 'failover: auto' and 'fencing: quorum' for s"},
 	{"FL201", S("survive: shared, replicas: [a1, b1, c1]"), "move s from b1 to b2"},
 	{"FL201", S("survive: node then az, replicas: [a1, b1, b2]"),
-     "get 2 more AZs for s, to add 2 replicas"}, /* the fix for FL202 has the move */
+     "get 2 more AZs for s, to add 2 replicas there"}, /* the fix for FL202 has the move */
 	{"FL201", S("survive: node then az, replicas: [a1, b1, c1]"),
-     "get 2 more AZs for s, to add 2 replicas"},
+     "get 2 more AZs for s, to add 2 replicas there"},
 	{"FL201", W("survive: shared, replicas: [a1, b1]"), "move s from b1 to a2"},
 
 	{"FL202", S("survive: {data: az}, replicas: [a1, a2, b1]"), "move s from a2 to c1"},
@@ -353,21 +353,21 @@ static const struct row {
      "write 'needs: {c: no-new-members}'",
      "services: {c: {system: mongodb, replicas: [n1]}, s: {system: mongodb, needs: {c: no-new-members}, replicas: [n2]}}"},
 	{"FL420", "services: {s: {system: redis-sentinel, replicas: [n1]}}",
-     "add them with the system redis-sentinels, and needs: {sentinels: freeze}",
+     "add the service 'sentinels' with 'system: redis-sentinels', and write 'needs: {sentinels: freeze}'",
      "services: {e: {system: redis-sentinels, replicas: [n2]}, s: {system: redis-sentinel, needs: {e: freeze}, replicas: [n1]}}"},
 	/* web servers are no namenodes, and the masters of Elasticsearch are not those of SeaweedFS */
 	{"FL420",
      "services: {s: {system: hdfs, replicas: [n1]}, web: {system: load-balancer, replicas: [n2]}}",
-     "add them with the system hdfs-namenodes, and needs: {namenodes: down}",
+     "add the service 'namenodes' with 'system: hdfs-namenodes', and write 'needs: {namenodes: down}'",
      "services: {s: {system: hdfs, needs: {namenodes: down, journal: down}, replicas: [n1]}, "
      "namenodes: {system: hdfs-namenodes, needs: {zk: freeze}, replicas: [n2]}, zk: {system: zookeeper, replicas: [n2]}, journal: {replicas: [n2]}}"},
 	{"FL420",
      "services: {s: {system: seaweedfs, replicas: [n1]}, masters: {system: elasticsearch-masters, replicas: [n2]}}",
-     "add them with the system raft, and needs: {masters: read-only}",
+     "add the service 'masters' with 'system: raft', and write 'needs: {masters: read-only}'",
      "services: {s: {system: seaweedfs, needs: {masters: read-only}, replicas: [n1]}, "
      "masters: {system: raft, replicas: [n2]}}"},
 	{"FL430", S("system: redis-sentinel, survive: {writes: [az]}, replicas: [a1, a2, b1]"),
-     "add them with the system redis-sentinels, and needs: {sentinels: freeze}",
+     "add the service 'sentinels' with 'system: redis-sentinels', and write 'needs: {sentinels: freeze}'",
      S("system: redis-sentinel, survive: {writes: [az]}, needs: {sentinels: freeze}, replicas: [a1, a2, b1]}, "
        "sentinels: {system: redis-sentinels, replicas: [a1, b1, c2]")},
 	{"FL422",
@@ -404,7 +404,7 @@ static const struct row {
 		 "system: nested, replicas: [a, b, c]")},
 	{"FL430",
      S("system: ceph, replication_factor: 3, survive: az, replicas: [a1, a2, b1, b2, c1, c2]"),
-     "make sure that the failure domain of the pool's CRUSH rule is the AZ; then write "
+     "check that the failure domain of the pool's CRUSH rule is the AZ; if so, write "
      "'failureDomain: az'",
      S("system: ceph, replication_factor: 3, survive: az, failureDomain: az, replicas: [a1, a2, b1, b2, c1, c2]")},
 	{"FL428",

@@ -7,11 +7,11 @@ dead:
     old: n1
   forecast: 2
   how:
-  - etcdctl member remove the failed member first; then member add --learner, start it, wait until member promote succeeds, and then 10 s more
+  - run etcdctl member remove for the failed member first; then run member add --learner, and start the new one; wait until member promote succeeds, which can take several tries, and then wait 10 s
   - give clients the new address, with a rolling restart if they need one
   leader: n2
   missing: 0
-  outage: 5.2
+  outage: 5.1
   pause: 0.1
   runs: true
   should_run: true
@@ -27,14 +27,14 @@ grow:
     of: db
   forecast: 2
   how:
-  - etcdctl member add --learner, start it, wait until member promote succeeds, and then 10 s more
+  - run etcdctl member add --learner, and start the new member; wait until member promote succeeds, which can take several tries, and then wait 10 s
   - give clients the new address, with a rolling restart if they need one
-  - etcdctl member add --learner, start it, wait until member promote succeeds, and then 10 s more
+  - run etcdctl member add --learner, and start the new member; wait until member promote succeeds, which can take several tries, and then wait 10 s
   - give clients the new address, with a rolling restart if they need one
   leader: n1
   missing: 0
-  outage: 5.1
-  pause: 0.2
+  outage: 5.2
+  pause: 0.1
   runs: true
   should_run: true
   version: etcd 3.4.23
@@ -47,18 +47,18 @@ move-leader:
     old: n1
   forecast: 2
   how:
-  - etcdctl member add --learner, start it, wait until member promote succeeds, and then 10 s more
+  - run etcdctl member add --learner, and start the new member; wait until member promote succeeds, which can take several tries, and then wait 10 s
   - give clients the new address, with a rolling restart if they need one
   - 'if the old one leads, hand over: etcdctl move-leader MEMBER-ID'
   - then run etcdctl member remove for the old one
   leader: n2
   missing: 0
-  outage: 5.1
+  outage: 5.2
   pause: 0.1
   runs: true
   should_run: true
   version: etcd 3.4.23
-  writes: 135
+  writes: 136
 remove:
   edits:
   - do: remove

@@ -6,13 +6,13 @@ grow:
   - do: add
     to: n3
   how:
-  - 'one at a time: etcdctl member add --learner, start it, wait until member promote succeeds, and then 10 s more'
+  - 'one at a time: run etcdctl member add --learner, and start the new member; wait until member promote succeeds, which can take several tries, and then wait 10 s'
   missing: 0
-  pause: 0.2
+  pause: 0.1
   runs: true
   should_run: true
   version: etcd 3.4.23
-  writes: 227
+  writes: 236
 move:
   edits:
   - do: move
@@ -20,13 +20,13 @@ move:
     role: voter
     to: n4
   how:
-  - etcdctl member add --learner, start it, wait until member promote succeeds, and then 10 s more, then run etcdctl member remove for the old one
+  - run etcdctl member add --learner, and start the new member; wait until member promote succeeds, which can take several tries, and then wait 10 s; then run etcdctl member remove for the old one
   missing: 0
   pause: 0.1
   runs: true
   should_run: true
   version: etcd 3.4.23
-  writes: 140
+  writes: 136
 move-control:
   edits:
   - do: move
@@ -34,7 +34,7 @@ move-control:
     role: voter
     to: n4
   how:
-  - etcdctl member add --learner, start it, wait until member promote succeeds, and then 10 s more, then run etcdctl member remove for the old one
+  - run etcdctl member add --learner, and start the new member; wait until member promote succeeds, which can take several tries, and then wait 10 s; then run etcdctl member remove for the old one
   missing: null
   runs: false
   version: etcd 3.4.23

@@ -50,11 +50,11 @@ move-one:
     old: n2
   forecast: 9
   how:
-  - run kafka-reassign-partitions.sh --execute, and wait until --verify reports it as completed; do the same for unlisted partitions with these brokers, in every topic, including internal ones such as __consumer_offsets and __transaction_state
+  - run kafka-reassign-partitions.sh --execute, and wait until --verify reports it as completed; then do the same for the partitions on these brokers that the file doesn't list, in every topic, including internal ones such as __consumer_offsets and __transaction_state
   leader: null
   missing: 0
-  outage: 8.8
-  pause: 0.8
+  outage: 9.5
+  pause: 1.3
   runs: true
   should_run: true
   version: Kafka 4.4.0

@@ -13,13 +13,13 @@ acks:
     value: '3'
   how:
   - set acks=all in the producers, at least for this step, or its restarts can lose writes; with kafka-reassign-partitions.sh, give every topic, including internal ones such as __consumer_offsets and __transaction_state, at least as many replicas as the file says, spread like the file's, and wait until --verify reports it as completed; for later topics, raise default.replication.factor, offsets.topic.replication.factor, transaction.state.log.replication.factor and share.coordinator.state.topic.replication.factor to that number on each broker and controller, and restart those that changed one at a time, waiting until all replicas are in sync after each
-  - set acks=all in the producers; reassign every topic that has fewer replicas than the file says, including the internal ones, and wait until that is completed; then raise min.insync.replicas to 2 for each topic
+  - set acks=all in the producers; reassign every topic that has too few replicas, including the internal ones; each needs as many as the file says, and at least 2; wait until that is completed; then raise min.insync.replicas to 2 for each topic
   missing: 0
-  pause: 1.3
+  pause: 3.3
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 770
+  writes: 1632
 acks-alone:
   edits:
   - do: set
@@ -206,13 +206,13 @@ offsets:
     value: '2'
   how:
   - with kafka-reassign-partitions.sh, give every topic, including internal ones such as __consumer_offsets and __transaction_state, at least as many replicas as the file says, spread like the file's, and wait until --verify reports it as completed; for later topics, raise default.replication.factor, offsets.topic.replication.factor, transaction.state.log.replication.factor and share.coordinator.state.topic.replication.factor to that number on each broker and controller, and restart those that changed one at a time, waiting until all replicas are in sync after each
-  - 'reassign every topic that has fewer replicas than the file says, including the internal ones, and wait until that is completed; then raise it for each topic: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=2'
+  - 'reassign every topic that has too few replicas, including the internal ones; each needs as many as the file says, and at least 2; wait until that is completed; then raise it for each topic: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=2'
   missing: 0
-  pause: 1.4
+  pause: 4.8
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 934
+  writes: 1910
 one-in-sync:
   edits:
   - do: set
@@ -245,13 +245,13 @@ raise-in-sync:
     key: min.insync.replicas
     value: '2'
   how:
-  - 'reassign every topic that has fewer replicas than the file says, including the internal ones, and wait until that is completed; then raise it for each topic: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=2'
+  - 'reassign every topic that has too few replicas, including the internal ones; each needs as many as the file says, and at least 2; wait until that is completed; then raise it for each topic: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=2'
   missing: 0
-  pause: 0.2
+  pause: 0.7
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 225
+  writes: 1044
 three-copies:
   edits:
   - do: set
@@ -291,10 +291,10 @@ three-in-sync:
     replaces: min_insync
     value: '3'
   how:
-  - 'reassign every topic that has fewer replicas than the file says, including the internal ones, and wait until that is completed; then raise it for each topic: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=3'
+  - 'reassign every topic that has too few replicas, including the internal ones; each needs as many as the file says, and at least 3; wait until that is completed; then raise it for each topic: kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type topics --entity-name TOPIC --add-config min.insync.replicas=3'
   missing: 0
-  pause: 0.3
+  pause: 0.7
   runs: true
   should_run: true
   version: Kafka 4.4.0
-  writes: 261
+  writes: 1245

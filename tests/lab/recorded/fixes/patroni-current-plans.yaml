@@ -9,21 +9,21 @@ adopt-slots:
   how:
   - run PostgreSQL under Patroni, as follows
   - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
-  - in bootstrap.dcs, set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - in Patroni's bootstrap.dcs, repeat the servers' settings such as wal_level, and list each replication slot under slots, or Patroni drops it
+  - there, also set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
   - do the same on each standby; for a synchronous one, that can pause writes
-  - on each server, ALTER SYSTEM RESET synchronous_standby_names, and reload; otherwise it overrides Patroni
+  - on each server, run ALTER SYSTEM RESET synchronous_standby_names, and reload, or the old value overrides Patroni's
   - run patronictl restart for each standby, and last for the primary, which pauses writes
-  - wait until the leader's pg_stat_replication shows every standby streaming, and with synchronous_mode, patronictl list a synchronous one
+  - wait until the leader's pg_stat_replication shows every standby streaming; in synchronous mode, also wait until patronictl list shows a synchronous one
   leader: n1
   missing: 0
-  outage: 29.8
-  pause: 2.2
+  outage: 29.9
+  pause: 1.9
   runs: true
   should_run: true
   version: Patroni 4.1.5
-  writes: 116
+  writes: 103
 adopt-strict:
   edits:
   - do: create
@@ -34,21 +34,21 @@ adopt-strict:
   how:
   - run it under Patroni, with synchronous_mode and its strict option, as follows
   - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
-  - in bootstrap.dcs, set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - in Patroni's bootstrap.dcs, repeat the servers' settings such as wal_level, and list each replication slot under slots, or Patroni drops it
+  - there, also set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
   - do the same on each standby; for a synchronous one, that can pause writes
-  - on each server, ALTER SYSTEM RESET synchronous_standby_names, and reload; otherwise it overrides Patroni
+  - on each server, run ALTER SYSTEM RESET synchronous_standby_names, and reload, or the old value overrides Patroni's
   - run patronictl restart for each standby, and last for the primary, which pauses writes
-  - wait until the leader's pg_stat_replication shows every standby streaming, and with synchronous_mode, patronictl list a synchronous one
+  - wait until the leader's pg_stat_replication shows every standby streaming; in synchronous mode, also wait until patronictl list shows a synchronous one
   leader: n1
   missing: 0
-  outage: 34.6
-  pause: 11.2
+  outage: 29.8
+  pause: 5.6
   runs: true
   should_run: true
   version: Patroni 4.1.5
-  writes: 132
+  writes: 183
 control-override:
   edits:
   - do: create
@@ -58,17 +58,17 @@ control-override:
   how:
   - run it under Patroni, with synchronous_mode and its strict option, as follows
   - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
-  - in bootstrap.dcs, set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - in Patroni's bootstrap.dcs, repeat the servers' settings such as wal_level, and list each replication slot under slots, or Patroni drops it
+  - there, also set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
   - do the same on each standby; for a synchronous one, that can pause writes
-  - on each server, ALTER SYSTEM RESET synchronous_standby_names, and reload; otherwise it overrides Patroni
+  - on each server, run ALTER SYSTEM RESET synchronous_standby_names, and reload, or the old value overrides Patroni's
   - run patronictl restart for each standby, and last for the primary, which pauses writes
-  - wait until the leader's pg_stat_replication shows every standby streaming, and with synchronous_mode, patronictl list a synchronous one
+  - wait until the leader's pg_stat_replication shows every standby streaming; in synchronous mode, also wait until patronictl list shows a synchronous one
   missing: null
   runs: false
   version: Patroni 4.1.5
-  writes: 2356
+  writes: 2184
 control-slots:
   damage:
   - the slot archive
@@ -81,15 +81,15 @@ control-slots:
   how:
   - run PostgreSQL under Patroni, as follows
   - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
-  - in bootstrap.dcs, set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - in Patroni's bootstrap.dcs, repeat the servers' settings such as wal_level, and list each replication slot under slots, or Patroni drops it
+  - there, also set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
   - do the same on each standby; for a synchronous one, that can pause writes
-  - on each server, ALTER SYSTEM RESET synchronous_standby_names, and reload; otherwise it overrides Patroni
+  - on each server, run ALTER SYSTEM RESET synchronous_standby_names, and reload, or the old value overrides Patroni's
   - run patronictl restart for each standby, and last for the primary, which pauses writes
-  - wait until the leader's pg_stat_replication shows every standby streaming, and with synchronous_mode, patronictl list a synchronous one
+  - wait until the leader's pg_stat_replication shows every standby streaming; in synchronous mode, also wait until patronictl list shows a synchronous one
   leader: n1
   missing: 0
   runs: true
   version: Patroni 4.1.5
-  writes: 133
+  writes: 127

@@ -3,8 +3,6 @@ adopt-and-move:
   edits:
   - do: create
     of: etcd
-  - do: set
-    of: db
   - do: add
     new: n3
     of: db
@@ -12,33 +10,36 @@ adopt-and-move:
     new: n4
     of: db
     old: n2
+  - do: set
+    of: db
   forecast: 40
   how:
+  - on each server, raise wal_keep_size to at least 1GB, and reload; otherwise, the base backup can remove WAL that a standby without a slot still needs
+  - set up a standby there, and wait until pg_stat_replication shows that every standby has caught up
+  - give clients the new address, with a rolling restart if they need one
+  - set up a standby there, and wait until pg_stat_replication shows that every standby has caught up
+  - give clients the new address, with a rolling restart if they need one
+  - 'if the old one leads, hand over: stop writes, wait until a standby has them all, shut down the primary, promote that standby, and let all others follow it'
+  - then retire the old server
   - run PostgreSQL under Patroni, with synchronous_mode and its strict option, as follows
   - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
-  - in bootstrap.dcs, set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - in Patroni's bootstrap.dcs, repeat the servers' settings such as wal_level, and list each replication slot under slots, or Patroni drops it
+  - there, also set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
   - do the same on each standby; for a synchronous one, that can pause writes
-  - on each server, ALTER SYSTEM RESET synchronous_standby_names, and reload; otherwise it overrides Patroni
+  - on each server, run ALTER SYSTEM RESET synchronous_standby_names, and reload, or the old value overrides Patroni's
   - run patronictl restart for each standby, and last for the primary, which pauses writes
-  - wait until the leader's pg_stat_replication shows every standby streaming, and with synchronous_mode, patronictl list a synchronous one
-  - start Patroni there with the same scope, and wait until the leader's pg_stat_replication shows every standby streaming, and patronictl list a synchronous one
-  - give clients the new address, with a rolling restart if they need one
-  - start Patroni there, and wait until the leader's pg_stat_replication shows every standby streaming
-  - give clients the new address, with a rolling restart if they need one
-  - 'if the old one leads, hand over: patronictl switchover'
-  - then stop the old member, and wait until the leader's pg_stat_replication shows every standby streaming, and patronictl list a synchronous one
+  - wait until the leader's pg_stat_replication shows every standby streaming; in synchronous mode, also wait until patronictl list shows a synchronous one
   leader: n1
   missing: 0
-  outage: 29.4
-  pause: 4.2
+  outage: 30.0
+  pause: 4.0
   runs: true
   should_run: true
   skipped:
-  - 'if the old one leads, hand over: patronictl switchover'
+  - 'if the old one leads, hand over: stop writes, wait until a standby has them all, shut down the primary, promote that standby, and let all others follow it'
   version: Patroni 3.0.2
-  writes: 385
+  writes: 151
 adopt-asynchronous:
   edits:
   - do: create
@@ -49,51 +50,52 @@ adopt-asynchronous:
   how:
   - run PostgreSQL under Patroni, as follows
   - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
-  - in bootstrap.dcs, set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - in Patroni's bootstrap.dcs, repeat the servers' settings such as wal_level, and list each replication slot under slots, or Patroni drops it
+  - there, also set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
   - do the same on each standby; for a synchronous one, that can pause writes
-  - on each server, ALTER SYSTEM RESET synchronous_standby_names, and reload; otherwise it overrides Patroni
+  - on each server, run ALTER SYSTEM RESET synchronous_standby_names, and reload, or the old value overrides Patroni's
   - run patronictl restart for each standby, and last for the primary, which pauses writes
-  - wait until the leader's pg_stat_replication shows every standby streaming, and with synchronous_mode, patronictl list a synchronous one
+  - wait until the leader's pg_stat_replication shows every standby streaming; in synchronous mode, also wait until patronictl list shows a synchronous one
   leader: n1
   missing: 0
-  outage: 34.7
-  pause: 1.3
+  outage: 34.4
+  pause: 0.6
   runs: true
   should_run: true
   version: Patroni 3.0.2
-  writes: 105
+  writes: 113
 adopt-pair:
   edits:
   - do: create
     of: etcd
-  - do: set
-    of: db
   - do: add
     new: n3
     of: db
+  - do: set
+    of: db
   forecast: 40
   how:
+  - on each server, raise wal_keep_size to at least 1GB, and reload; otherwise, the base backup can remove WAL that a standby without a slot still needs
+  - set up a standby there with its own application_name, and wait until pg_stat_replication shows that every standby has caught up; then, on each server, list it in synchronous_standby_names, and reload
+  - give clients the new address, with a rolling restart if they need one
   - run it under Patroni, with synchronous_mode and its strict option, as follows
   - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
-  - in bootstrap.dcs, set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - in Patroni's bootstrap.dcs, repeat the servers' settings such as wal_level, and list each replication slot under slots, or Patroni drops it
+  - there, also set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
   - do the same on each standby; for a synchronous one, that can pause writes
-  - on each server, ALTER SYSTEM RESET synchronous_standby_names, and reload; otherwise it overrides Patroni
+  - on each server, run ALTER SYSTEM RESET synchronous_standby_names, and reload, or the old value overrides Patroni's
   - run patronictl restart for each standby, and last for the primary, which pauses writes
-  - wait until the leader's pg_stat_replication shows every standby streaming, and with synchronous_mode, patronictl list a synchronous one
-  - start Patroni there with the same scope, and wait until the leader's pg_stat_replication shows every standby streaming, and patronictl list a synchronous one
-  - give clients the new address, with a rolling restart if they need one
+  - wait until the leader's pg_stat_replication shows every standby streaming; in synchronous mode, also wait until patronictl list shows a synchronous one
   leader: n1
   missing: 0
-  outage: 31.0
-  pause: 3.7
+  outage: 35.3
+  pause: 4.4
   runs: true
   should_run: true
   version: Patroni 3.0.2
-  writes: 169
+  writes: 138
 adopt-rewind:
   edits:
   - do: create
@@ -104,21 +106,21 @@ adopt-rewind:
   how:
   - run it under Patroni, with synchronous_mode and its strict option, as follows
   - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
-  - in bootstrap.dcs, set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - in Patroni's bootstrap.dcs, repeat the servers' settings such as wal_level, and list each replication slot under slots, or Patroni drops it
+  - there, also set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
   - do the same on each standby; for a synchronous one, that can pause writes
-  - on each server, ALTER SYSTEM RESET synchronous_standby_names, and reload; otherwise it overrides Patroni
+  - on each server, run ALTER SYSTEM RESET synchronous_standby_names, and reload, or the old value overrides Patroni's
   - run patronictl restart for each standby, and last for the primary, which pauses writes
-  - wait until the leader's pg_stat_replication shows every standby streaming, and with synchronous_mode, patronictl list a synchronous one
+  - wait until the leader's pg_stat_replication shows every standby streaming; in synchronous mode, also wait until patronictl list shows a synchronous one
   leader: n1
   missing: 0
-  outage: 23.9
-  pause: 9.8
+  outage: 34.9
+  pause: 4.2
   runs: true
   should_run: true
   version: Patroni 3.0.2
-  writes: 139
+  writes: 123
 adopt-single:
   edits:
   - do: create
@@ -132,23 +134,23 @@ adopt-single:
   how:
   - run PostgreSQL under Patroni, with a standby, as follows
   - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
-  - in bootstrap.dcs, set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - in Patroni's bootstrap.dcs, repeat the servers' settings such as wal_level, and list each replication slot under slots, or Patroni drops it
+  - there, also set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
   - do the same on each standby; for a synchronous one, that can pause writes
-  - on each server, ALTER SYSTEM RESET synchronous_standby_names, and reload; otherwise it overrides Patroni
+  - on each server, run ALTER SYSTEM RESET synchronous_standby_names, and reload, or the old value overrides Patroni's
   - run patronictl restart for each standby, and last for the primary, which pauses writes
-  - wait until the leader's pg_stat_replication shows every standby streaming, and with synchronous_mode, patronictl list a synchronous one
+  - wait until the leader's pg_stat_replication shows every standby streaming; in synchronous mode, also wait until patronictl list shows a synchronous one
   - start Patroni there with the same scope, and wait until the leader's pg_stat_replication shows every standby streaming
   - give clients the new address, with a rolling restart if they need one
   leader: n1
   missing: 0
-  outage: 29.3
-  pause: 2.0
+  outage: 34.5
+  pause: 0.6
   runs: true
   should_run: true
   version: Patroni 3.0.2
-  writes: 117
+  writes: 153
 adopt-single-asynchronous:
   edits:
   - do: create
@@ -162,23 +164,23 @@ adopt-single-asynchronous:
   how:
   - run PostgreSQL under Patroni, with a standby, as follows
   - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
-  - in bootstrap.dcs, set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - in Patroni's bootstrap.dcs, repeat the servers' settings such as wal_level, and list each replication slot under slots, or Patroni drops it
+  - there, also set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
   - do the same on each standby; for a synchronous one, that can pause writes
-  - on each server, ALTER SYSTEM RESET synchronous_standby_names, and reload; otherwise it overrides Patroni
+  - on each server, run ALTER SYSTEM RESET synchronous_standby_names, and reload, or the old value overrides Patroni's
   - run patronictl restart for each standby, and last for the primary, which pauses writes
-  - wait until the leader's pg_stat_replication shows every standby streaming, and with synchronous_mode, patronictl list a synchronous one
+  - wait until the leader's pg_stat_replication shows every standby streaming; in synchronous mode, also wait until patronictl list shows a synchronous one
   - start Patroni there with the same scope, and wait until the leader's pg_stat_replication shows every standby streaming
   - give clients the new address, with a rolling restart if they need one
   leader: n1
   missing: 0
-  outage: 34.6
-  pause: 1.1
+  outage: 29.6
+  pause: 0.5
   runs: true
   should_run: true
   version: Patroni 3.0.2
-  writes: 147
+  writes: 154
 adopt-slots:
   edits:
   - do: create
@@ -189,21 +191,21 @@ adopt-slots:
   how:
   - run PostgreSQL under Patroni, as follows
   - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
-  - in bootstrap.dcs, set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - in Patroni's bootstrap.dcs, repeat the servers' settings such as wal_level, and list each replication slot under slots, or Patroni drops it
+  - there, also set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
   - do the same on each standby; for a synchronous one, that can pause writes
-  - on each server, ALTER SYSTEM RESET synchronous_standby_names, and reload; otherwise it overrides Patroni
+  - on each server, run ALTER SYSTEM RESET synchronous_standby_names, and reload, or the old value overrides Patroni's
   - run patronictl restart for each standby, and last for the primary, which pauses writes
-  - wait until the leader's pg_stat_replication shows every standby streaming, and with synchronous_mode, patronictl list a synchronous one
+  - wait until the leader's pg_stat_replication shows every standby streaming; in synchronous mode, also wait until patronictl list shows a synchronous one
   leader: n1
   missing: 0
-  outage: 31.4
-  pause: 1.1
+  outage: 34.0
+  pause: 0.8
   runs: true
   should_run: true
   version: Patroni 3.0.2
-  writes: 80
+  writes: 77
 adopt-strict:
   edits:
   - do: create
@@ -214,21 +216,46 @@ adopt-strict:
   how:
   - run it under Patroni, with synchronous_mode and its strict option, as follows
   - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
-  - in bootstrap.dcs, set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - in Patroni's bootstrap.dcs, repeat the servers' settings such as wal_level, and list each replication slot under slots, or Patroni drops it
+  - there, also set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
   - do the same on each standby; for a synchronous one, that can pause writes
-  - on each server, ALTER SYSTEM RESET synchronous_standby_names, and reload; otherwise it overrides Patroni
+  - on each server, run ALTER SYSTEM RESET synchronous_standby_names, and reload, or the old value overrides Patroni's
   - run patronictl restart for each standby, and last for the primary, which pauses writes
-  - wait until the leader's pg_stat_replication shows every standby streaming, and with synchronous_mode, patronictl list a synchronous one
+  - wait until the leader's pg_stat_replication shows every standby streaming; in synchronous mode, also wait until patronictl list shows a synchronous one
   leader: n1
   missing: 0
-  outage: 29.7
-  pause: 6.3
+  outage: 35.0
+  pause: 4.6
   runs: true
   should_run: true
   version: Patroni 3.0.2
-  writes: 140
+  writes: 149
+adopt-synchronous:
+  edits:
+  - do: create
+    of: etcd
+  - do: set
+    of: db
+  forecast: 40
+  how:
+  - run PostgreSQL under Patroni, with synchronous_mode, as follows
+  - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
+  - in Patroni's bootstrap.dcs, repeat the servers' settings such as wal_level, and list each replication slot under slots, or Patroni drops it
+  - there, also set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
+  - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
+  - do the same on each standby; for a synchronous one, that can pause writes
+  - on each server, run ALTER SYSTEM RESET synchronous_standby_names, and reload, or the old value overrides Patroni's
+  - run patronictl restart for each standby, and last for the primary, which pauses writes
+  - wait until the leader's pg_stat_replication shows every standby streaming; in synchronous mode, also wait until patronictl list shows a synchronous one
+  leader: n1
+  missing: 0
+  outage: 34.9
+  pause: 1.4
+  runs: true
+  should_run: true
+  version: Patroni 3.0.2
+  writes: 175
 control-rewind:
   edits:
   - do: create
@@ -238,18 +265,18 @@ control-rewind:
   how:
   - run it under Patroni, with synchronous_mode and its strict option, as follows
   - first, let all clients find the leader, through a proxy or with every host and target_session_attrs=read-write
-  - in bootstrap.dcs, set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - in Patroni's bootstrap.dcs, repeat the servers' settings such as wal_level, and list each replication slot under slots, or Patroni drops it
+  - there, also set postgresql.use_pg_rewind to true, or a primary that crashes may never follow its successor
   - disable PostgreSQL's own service unit, and start Patroni on the running primary; wait until it is the leader
   - do the same on each standby; for a synchronous one, that can pause writes
-  - on each server, ALTER SYSTEM RESET synchronous_standby_names, and reload; otherwise it overrides Patroni
+  - on each server, run ALTER SYSTEM RESET synchronous_standby_names, and reload, or the old value overrides Patroni's
   - run patronictl restart for each standby, and last for the primary, which pauses writes
-  - wait until the leader's pg_stat_replication shows every standby streaming, and with synchronous_mode, patronictl list a synchronous one
+  - wait until the leader's pg_stat_replication shows every standby streaming; in synchronous mode, also wait until patronictl list shows a synchronous one
   leader: n1
   missing: null
   runs: false
   version: Patroni 3.0.2
-  writes: 159
+  writes: 125
 dead:
   edits:
   - do: move
@@ -262,19 +289,19 @@ dead:
     old: n1
   forecast: 40
   how:
-  - etcdctl member remove the failed member first; then member add --learner, start it, wait until member promote succeeds, and then 10 s more
+  - run etcdctl member remove for the failed member first; then run member add --learner, and start the new one; wait until member promote succeeds, which can take several tries, and then wait 10 s
   - 'give db the new address: list it in Patroni''s configuration; patronictl pause --wait; restart Patroni on each member; patronictl resume --wait'
   - give clients the new address, with a rolling restart if they need one
   - start Patroni there with the same scope, and wait until the leader's pg_stat_replication shows every standby streaming
   - give clients the new address, with a rolling restart if they need one
   leader: n2
   missing: 0
-  outage: 34.6
-  pause: 0.3
+  outage: 34.7
+  pause: 0.2
   runs: true
   should_run: true
   version: Patroni 3.0.2
-  writes: 295
+  writes: 317
 dead-strict:
   edits:
   - do: move
@@ -283,16 +310,16 @@ dead-strict:
     old: n1
   forecast: 40
   how:
-  - start Patroni there with the same scope, and wait until the leader's pg_stat_replication shows every standby streaming, and patronictl list a synchronous one
+  - start Patroni there with the same scope, and wait until the leader's pg_stat_replication shows every standby streaming, and patronictl list shows a synchronous one
   - give clients the new address, with a rolling restart if they need one
   leader: n2
   missing: 0
-  outage: 28.7
-  pause: 0.3
+  outage: 34.8
+  pause: 0.2
   runs: true
   should_run: true
   version: Patroni 3.0.2
-  writes: 85
+  writes: 123
 move-etcd:
   edits:
   - do: move
@@ -301,21 +328,19 @@ move-etcd:
     old: n2
   forecast: 40
   how:
-  - etcdctl member add --learner, start it, wait until member promote succeeds, and then 10 s more
+  - run etcdctl member add --learner, and start the new member; wait until member promote succeeds, which can take several tries, and then wait 10 s
   - 'give db the new address: list it in Patroni''s configuration; patronictl pause --wait; restart Patroni on each member; patronictl resume --wait'
   - give clients the new address, with a rolling restart if they need one
   - 'if the old one leads, hand over: etcdctl move-leader MEMBER-ID'
   - then run etcdctl member remove for the old one
   leader: n1
   missing: 0
-  outage: 35.1
-  pause: 0.4
+  outage: 34.7
+  pause: 0.2
   runs: true
   should_run: true
-  skipped:
-  - 'if the old one leads, hand over: etcdctl move-leader MEMBER-ID'
   version: Patroni 3.0.2
-  writes: 130
+  writes: 177
 move-leader:
   edits:
   - do: move
@@ -347,12 +372,12 @@ move-synchronous-leader:
   - start Patroni there, and wait until the leader's pg_stat_replication shows every standby streaming
   - give clients the new address, with a rolling restart if they need one
   - 'if the old one leads, hand over: patronictl switchover'
-  - then stop the old member, and wait until the leader's pg_stat_replication shows every standby streaming, and patronictl list a synchronous one
+  - then stop the old member, and wait until the leader's pg_stat_replication shows every standby streaming, and patronictl list shows a synchronous one
   leader: n2
   missing: 0
-  outage: 29.6
+  outage: 29.5
   pause: 1.6
   runs: true
   should_run: true
   version: Patroni 3.0.2
-  writes: 188
+  writes: 194

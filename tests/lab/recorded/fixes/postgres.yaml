@@ -4,28 +4,28 @@ add:
   - do: add
     to: n2
   how:
-  - on each server, raise wal_keep_size to at least 1GB, and reload, or a base backup can strand standbys that have no slot
-  - set up another standby there, and wait until pg_stat_replication shows that every standby has caught up
+  - on each server, raise wal_keep_size to at least 1GB, and reload; otherwise, the base backup can remove WAL that a standby without a slot still needs
+  - set up a standby there, and wait until pg_stat_replication shows that every standby has caught up
   missing: 0
-  pause: 0.1
+  pause: 0.2
   runs: false
   should_run: false
   version: PostgreSQL 15
-  writes: 43
+  writes: 45
 add-synchronous:
   edits:
   - do: add
     to: n3
   handover: shut down the primary, promote a synchronous standby, and let all others follow it as standbys; if the old primary stays, each server must list its application_name in synchronous_standby_names
   how:
-  - on each server, raise wal_keep_size to at least 1GB, and reload, or a base backup can strand standbys that have no slot
-  - pg_basebackup -R with its own application_name, start it, and wait until pg_stat_replication shows that every standby has caught up; then, on each server, list it in synchronous_standby_names, and reload
+  - on each server, raise wal_keep_size to at least 1GB, and reload; otherwise, the base backup can remove WAL that a standby without a slot still needs
+  - set up a standby there with its own application_name, and wait until pg_stat_replication shows that every standby has caught up; then, on each server, list it in synchronous_standby_names, and reload
   missing: 0
-  pause: 0.2
+  pause: 0.3
   runs: true
   should_run: true
   version: PostgreSQL 15
-  writes: 58
+  writes: 55
 any:
   edits:
   - do: set
@@ -58,12 +58,12 @@ control-old-primary:
     to: n3
   handover: shut down the primary, promote a synchronous standby, and let all others follow it as standbys; if the old primary stays, each server must list its application_name in synchronous_standby_names
   how:
-  - on each server, raise wal_keep_size to at least 1GB, and reload, or a base backup can strand standbys that have no slot
-  - pg_basebackup -R with its own application_name, start it, and wait until pg_stat_replication shows that every standby has caught up; then, on each server, list it in synchronous_standby_names, and reload
+  - on each server, raise wal_keep_size to at least 1GB, and reload; otherwise, the base backup can remove WAL that a standby without a slot still needs
+  - set up a standby there with its own application_name, and wait until pg_stat_replication shows that every standby has caught up; then, on each server, list it in synchronous_standby_names, and reload
   missing: null
   runs: false
   version: PostgreSQL 15
-  writes: 52
+  writes: 57
 control-unnamed:
   edits:
   - do: set
@@ -135,14 +135,14 @@ move:
     role: standby
     to: n3
   how:
-  - on each server, raise wal_keep_size to at least 1GB, and reload, or a base backup can strand standbys that have no slot
+  - on each server, raise wal_keep_size to at least 1GB, and reload; otherwise, the base backup can remove WAL that a standby without a slot still needs
   - set up a standby there, and wait until pg_stat_replication shows that every standby has caught up, then retire the old server
   missing: 0
-  pause: 0.6
+  pause: 0.1
   runs: false
   should_run: false
   version: PostgreSQL 15
-  writes: 52
+  writes: 46
 move-synchronous:
   edits:
   - do: move
@@ -150,14 +150,14 @@ move-synchronous:
     role: voter
     to: n3
   how:
-  - on each server, raise wal_keep_size to at least 1GB, and reload, or a base backup can strand standbys that have no slot
+  - on each server, raise wal_keep_size to at least 1GB, and reload; otherwise, the base backup can remove WAL that a standby without a slot still needs
   - set up a standby there with its own application_name, and wait until pg_stat_replication shows that every standby has caught up; on each server, list it in synchronous_standby_names, in the old one's place or else first, and reload; then retire the old one
   missing: 0
-  pause: 0.5
+  pause: 0.3
   runs: false
   should_run: false
   version: PostgreSQL 15
-  writes: 71
+  writes: 59
 synchronous:
   edits:
   - do: set

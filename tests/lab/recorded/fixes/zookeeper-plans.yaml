@@ -7,8 +7,8 @@ dead:
     old: n1
   forecast: 11
   how:
-  - reconfig is off by default; to turn it on, set reconfigEnabled=true and a superDigest on each server, and restart them in turn, the leader last; without a spare server, each restart stops writes
-  - start the new server with the same settings, and wait until it follows; then run reconfig -add NEW -remove OLD as the superuser, and wait until config shows the change
+  - reconfig is off by default; to turn it on, set reconfigEnabled=true and a superDigest on each server, and restart them in turn, the leader last; with fewer than three servers, each restart stops writes
+  - start the new server with an unused myid, the others' settings and a server.N line for itself, and wait until it follows; then run reconfig -add NEW -remove OLD as the superuser, and wait until config shows the change
   - give clients the new address, with a rolling restart if they need one
   leader: n3
   missing: 0
@@ -17,7 +17,7 @@ dead:
   runs: true
   should_run: true
   version: ZooKeeper 3.8.0
-  writes: 113
+  writes: 93
 grow:
   edits:
   - do: add
@@ -29,38 +29,38 @@ grow:
   forecast: 11
   how:
   - set standaloneEnabled=false, reconfigEnabled=true and a superDigest, list the server as server.N, and restart it; it is down meanwhile
-  - start the server with the same settings, and wait until it follows; then run reconfig -add NEW as the superuser, and wait until config shows the change
+  - start the new server with an unused myid, the others' settings and a server.N line for itself, and wait until it follows; then run reconfig -add NEW as the superuser, and wait until config shows the change
   - give clients the new address, with a rolling restart if they need one
-  - start the server with the same settings, and wait until it follows; then run reconfig -add NEW as the superuser, and wait until config shows the change
+  - start the new server with an unused myid, the others' settings and a server.N line for itself, and wait until it follows; then run reconfig -add NEW as the superuser, and wait until config shows the change
   - give clients the new address, with a rolling restart if they need one
   leader: n1
   missing: 0
   outage: 10.5
-  pause: 0.2
+  pause: 0.3
   runs: true
   should_run: true
   version: ZooKeeper 3.8.0
-  writes: 97
+  writes: 99
 move:
   edits:
   - do: move
     new: n4
     of: db
     old: n2
-  forecast: 11
+  forecast: 0
   how:
-  - reconfig is off by default; to turn it on, set reconfigEnabled=true and a superDigest on each server, and restart them in turn, the leader last; without a spare server, each restart stops writes
-  - start the new server with the same settings, and wait until it follows
+  - reconfig is off by default; to turn it on, set reconfigEnabled=true and a superDigest on each server, and restart them in turn, the leader last; with fewer than three servers, each restart stops writes
+  - start the new server with an unused myid, the others' settings and a server.N line for itself, and wait until it follows
   - give clients the new address, with a rolling restart if they need one
   - then run reconfig -add NEW -remove OLD as the superuser, wait until config shows the change, and stop the old one
-  leader: n1
+  leader: n3
   missing: 0
-  outage: 10.3
-  pause: 1.4
+  outage: 0.2
+  pause: 2.2
   runs: true
   should_run: true
   version: ZooKeeper 3.8.0
-  writes: 81
+  writes: 107
 move-leader:
   edits:
   - do: move
@@ -69,18 +69,18 @@ move-leader:
     old: n1
   forecast: 11
   how:
-  - reconfig is off by default; to turn it on, set reconfigEnabled=true and a superDigest on each server, and restart them in turn, the leader last; without a spare server, each restart stops writes
-  - start the new server with the same settings, and wait until it follows
+  - reconfig is off by default; to turn it on, set reconfigEnabled=true and a superDigest on each server, and restart them in turn, the leader last; with fewer than three servers, each restart stops writes
+  - start the new server with an unused myid, the others' settings and a server.N line for itself, and wait until it follows
   - give clients the new address, with a rolling restart if they need one
   - then run reconfig -add NEW -remove OLD as the superuser, wait until config shows the change, and stop the old one
-  leader: n3
+  leader: n2
   missing: 0
-  outage: 10.5
-  pause: 2.0
+  outage: 10.8
+  pause: 2.7
   runs: true
   should_run: true
   version: ZooKeeper 3.8.0
-  writes: 158
+  writes: 157
 remove:
   edits:
   - do: remove
@@ -88,13 +88,13 @@ remove:
     old: n2
   forecast: 0
   how:
-  - reconfig is off by default; to turn it on, set reconfigEnabled=true and a superDigest on each server, and restart them in turn, the leader last; without a spare server, each restart stops writes
+  - reconfig is off by default; to turn it on, set reconfigEnabled=true and a superDigest on each server, and restart them in turn, the leader last; with fewer than three servers, each restart stops writes
   - run reconfig -remove OLD as the superuser, wait until config shows the change, and stop it
   leader: n3
   missing: 0
   outage: 0.2
-  pause: 0.3
+  pause: 0.2
   runs: true
   should_run: true
   version: ZooKeeper 3.8.0
-  writes: 123
+  writes: 149

@@ -157,7 +157,9 @@ static void what_is_added__is_no_premise(void **state)
 
 			if (m->unknowns[i].interpretation != INTERPRET_SERVICE)
 				continue;
-			assert_int_equal(sscanf(fix, "add them with the system %63[^,], and needs: {%63[^:]: %63[^}]}",
+			assert_int_equal(sscanf(fix,
+			                        "add the service '%*[^']' with 'system: %63[^']', and write "
+			                        "'needs: {%63[^:]: %63[^}]}'",
 			                        system, need, mode), 3);
 			sb_clear(&fixed);
 			sb_addf(&fixed, FIVE "  %s: {system: %s, replicas: [a, b, c, d, e]}\n"
