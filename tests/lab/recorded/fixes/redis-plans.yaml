@@ -28,10 +28,10 @@ adopt-and-move:
   - do: set
     of: db
   - do: add
-    new: n4
+    new: n3
     of: db
   - do: move
-    new: n3
+    new: n4
     of: db
     old: n2
   - do: set
@@ -59,7 +59,7 @@ adopt-and-move:
   skipped:
   - 'if the old one leads, hand over: stop writes, run SENTINEL FAILOVER NAME, and let the old primary follow'
   version: Redis 7.0.15
-  writes: 1121
+  writes: 1132
 adopt-password:
   edits:
   - do: create
