@@ -103,7 +103,8 @@ struct setting_change {
 /* an edit that improves results, but changes nothing that runs; services of the new file */
 struct changed_claim {
 	uint32_t service;
-	uint32_t needed; /* its requests no longer need this one; NO_SERVICE: it no longer has data */
+	uint32_t needed; /* its requests need less of this one; NO_SERVICE: it no longer has data */
+	enum need_mode mode;
 };
 
 /* an edit whose cost is accepted */

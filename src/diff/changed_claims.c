@@ -1,7 +1,7 @@
 /*
  * changed_claims - finds the edits that improve results without changing anything that runs
  *
- * They say that requests don't need a dependency, or that a service has no data.
+ * They say that requests need less of a dependency, or that a service has no data.
  */
 #include "diff/diff_p.h"
 
@@ -17,7 +17,7 @@ static const struct need *find_listed_need(const struct service *sv, uint32_t ne
 /* The modes are ordered by how much stops without the dependency. */
 static bool claims_more(const struct need *old, const struct need *now)
 {
-	return old && !now->is_plain && now->mode >= NEED_FREEZE && now->mode > old->mode;
+	return old && !now->is_plain && now->mode > old->mode;
 }
 
 bool diff_drops_data(const struct diff *d, uint32_t service)
@@ -32,12 +32,12 @@ static void add_claims_of_service(struct diff *d, uint32_t service)
 	const struct service *now = diff_service_on(d, DIFF_NEW, service);
 
 	if (!old->implied && !now->implied && diff_drops_data(d, service))
-		vec_push(&d->claims, (struct changed_claim){service, NO_SERVICE});
+		vec_push(&d->claims, (struct changed_claim){service, .needed = NO_SERVICE});
 	for (uint32_t i = 0; i < service_count_listed_needs(now); i++) {
 		const struct need *need = service_listed_need(now, i);
 
 		if (claims_more(find_listed_need(old, d->services[DIFF_NEW][need->service]), need))
-			vec_push(&d->claims, (struct changed_claim){service, need->service});
+			vec_push(&d->claims, (struct changed_claim){service, need->service, need->mode});
 	}
 }
 

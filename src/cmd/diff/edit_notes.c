@@ -67,19 +67,24 @@ void diff_add_excused_shared(struct document *doc, const struct diff *d)
 		document_line(doc, LABEL_SHARED, "and %zu more", n - NOTES_SHOWN);
 }
 
+static const char *phrase_of_claim(const struct changed_claim *c)
+{
+	if (c->needed == NO_SERVICE)
+		return "{service %u} has no data";
+	if (c->mode == NEED_DOWN)
+		return "{service %u} only reads from {service %u}";
+	return c->mode == NEED_READ_ONLY ? "{service %u} answers reads without {service %u}" :
+	                                   "{service %u} works without {service %u}";
+}
+
 void diff_add_changed_claims(struct document *doc, const struct diff *d)
 {
 	const size_t shown = document_limit(doc, d->claims.len, NOTES_SHOWN);
 
 	ARRAY_EACH(c, d->claims.at, shown)
-		document_line(
-			doc, LABEL_ASSUMES, "%s",
-			TEXT(&doc->arena, sb_add_phrase, diff_model(d, DIFF_NEW),
-		         c->needed == NO_SERVICE ?
-		             "you now say that {service %u} has no data; faultline can't verify that" :
-		             "you now say that {service %u} works without {service %u}; faultline can't "
-		             "verify that",
-		         c->service, c->needed));
+		document_line(doc, LABEL_ASSUMES, "you now say that %s; faultline can't verify that",
+		              TEXT(&doc->arena, sb_add_phrase, diff_model(d, DIFF_NEW), phrase_of_claim(c),
+		                   c->service, c->needed));
 	if (shown < d->claims.len)
 		document_line(doc, LABEL_ASSUMES, "and %zu more", d->claims.len - shown);
 }

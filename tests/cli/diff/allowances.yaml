@@ -279,6 +279,18 @@
     lacks Better
     says 'you now say that s has no data'
 
+- name: diff-calls-each-weaker-need-a-claim
+  why: "`check` offers the mode `down` as a risk to accept, and nothing that runs has changed."
+  shell: |
+    design 'db: {system: single, replicas: [a1]}' \
+      'web: {system: stateless, replicas: [a2, b2], needs: {db: pass}}' >old.yaml
+    edited 0 's/db: pass/db: down/'
+    says 'has changed .* a new claim about web'
+    says 'you now say that web only reads from db'
+    edited 0 's/db: pass/db: read-only/'
+    says 'you now say that web answers reads without db'
+    lacks Better
+
 - name: diff-refuses-a-longer-lag-of-one-standby
   why: The old file has stated this lag, so the new one is no first statement, even within the rpo.
   shell: |

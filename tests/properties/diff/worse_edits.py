@@ -210,7 +210,7 @@ def announces_refusal(piece: advice.Json) -> bool:
 
 
 class Fixes(advice.Trial):
-    why = "A fix of `check` passes `diff`, unless its cost says otherwise. Accepting a risk never passes."
+    why = "A fix of `check` passes `diff`, unless its cost says otherwise. Accepting a risk never passes, except as a changed claim."
 
     def __init__(self, seed: int) -> None:
         super().__init__(advice.SYSTEMS[seed * 11 % len(advice.SYSTEMS)], seed)
@@ -226,6 +226,9 @@ class Fixes(advice.Trial):
             program.write("new.yaml", placement.after(piece["edits"]).text())
             program.transcript = placement.text()
             status, text, _ = program.run("diff", "old.yaml", "new.yaml")
+            if piece["kind"] == "accept" and all(edit.get("key") == "needs" for edit in piece["edits"]):
+                advice.require(status or "has changed" in text.partition("\n")[0], "a changed claim counts as better", piece)
+                continue
             advice.require(text and status == (piece["kind"] == "accept" or announces_refusal(piece)), f"diff exits with {status}", piece)
 
 
