@@ -512,8 +512,8 @@ bool asks_for_other_region(const struct model *m, const struct fault *fault);
 bool stretches_service(const struct model *before, const struct model *after, uint32_t service,
                        bool gets_failover);
 /*
- * Extends a draft, so that the service's standbys in other regions get `role` and no vote. Returns
- * false if it has none.
+ * Changes a draft, so that the service's standbys in other regions get `role`, and no member there
+ * gets a vote. Returns false if there is nothing to change.
  */
 bool draft_spare_distant_replicas(const struct model *m, uint32_t service, uint8_t role,
                                   struct advice_draft *draft);

@@ -88,6 +88,7 @@ bool draft_spare_distant_replicas(const struct model *m, uint32_t service, uint8
 {
 	const uint32_t shard = m->services[service].first_shard;
 	const domain_id home = home_region_of(m, shard);
+	const size_t offered = draft->edits.len;
 
 	if (m->services[service].nshards != 1)
 		return false;
@@ -100,7 +101,7 @@ bool draft_spare_distant_replicas(const struct model *m, uint32_t service, uint8
 		if (is_asynchronous(m, shard, i) && !domain_contains(m, home, place))
 			vec_push(&draft->edits, (struct replica_edit){shard, i, place, place, role});
 	}
-	return draft->edits.len > nearby;
+	return draft->edits.len > nearby || nearby < offered;
 }
 
 int count_lead_of_region(const struct model *m, uint32_t coordinator, uint32_t service)

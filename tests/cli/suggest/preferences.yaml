@@ -186,3 +186,19 @@
   exit: 0
   text: ["2  db  add a replica of db on n3", "3  db  set 'system: postgres-patroni-strict'.*\n +how: run it under Patroni.*, as follows"]
   not_text: [downtime]
+
+- name: strict-mode-gets-a-standby-nearby
+  why: The product's offer would let the distant learner vote, so that every write waits for another region.
+  shell: |
+    cat >f.yaml <<END
+    faultline: 1
+    levels: [region, zone, host]
+    topology: {east: {a: [a1], b: [b1], c: [c1]}, west: {w: [w1]}}
+    services:
+      etcd: {system: etcd, replicas: [a1, b1, c1]}
+      db: {system: postgres-patroni-sync, use_pg_rewind: true, needs: [etcd], replicas: [a1, b1, {at: w1, role: learner}], survive: [zone], rpo: 0}
+    END
+    run 0 suggest f.yaml --write
+    says 'add a replica of db on c1'
+    lacks 'w1|80 ms'
+    run 0 check f.yaml
