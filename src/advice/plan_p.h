@@ -95,6 +95,7 @@ struct planning {
 	/* Returns whether a service's fix has to stay out of the plan, with its goals. Can be NULL. */
 	bool (*withholds)(void *with, uint32_t service, const struct advice_draft *fix);
 	void *with;
+	struct table withheld_services; /* those that it has said so for */
 };
 
 /* Creates a goal for each problem of the adviser. None is wanted yet. */

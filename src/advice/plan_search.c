@@ -39,6 +39,7 @@ void planning_end(struct planning *p)
 		vec_free(&(*goal)->changed);
 	vec_free(&p->goals);
 	table_release(&p->index);
+	table_release(&p->withheld_services);
 }
 
 /* After a step: an outage that it has ended may have hidden a loss or a pause. */
@@ -59,9 +60,13 @@ static void update_goals(struct planning *p)
 	}
 }
 
-static bool is_withheld(const struct planning *p, uint32_t service, const struct advice_draft *fix)
+/* Returns whether a fix has to stay out of the plan, and then remembers its service. */
+static bool is_withheld(struct planning *p, uint32_t service, const struct advice_draft *fix)
 {
-	return p->withholds && p->withholds(p->with, service, fix);
+	if (!p->withholds || !p->withholds(p->with, service, fix))
+		return false;
+	table_find_or_add(&p->withheld_services, hash_mix(service), 0);
+	return true;
 }
 
 /* Marks the goals that a trial of withheld fixes would reach. `t` can be NULL. */
@@ -268,6 +273,11 @@ static void fix_cause(struct plan_search *s, struct goal *goal, const struct ope
 	struct demand demand;
 	const struct fix_question q = question_for_cause(s->adviser, problem, cause, &demand);
 
+	/* the goal waits for that fix, so another search would be wasted */
+	if (table_first(&s->p->withheld_services, hash_mix(q.service)) != TABLE_END) {
+		goal->is_withheld = true;
+		return;
+	}
 	if (q.demand && table_first(&s->hopeless, key_of_demand(q.demand)) != TABLE_END)
 		return;
 	if (!change_service(s, goal, &q) && q.demand && !adviser_ran_out(s->adviser))
