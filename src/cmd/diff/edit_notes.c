@@ -11,8 +11,8 @@ void diff_add_applied_edits(struct document *doc, const struct diff *d)
 	static const char *const reasons[] = {
 		[APPLIED_SETTING] = "{service %u} needs this '{text %s}' to pass 'faultline check'",
 		[APPLIED_FACT] = "{service %u} states '{text %s}', which was assumed before",
-		[APPLIED_ASSUMPTION] = "{service %u} stays within its limit with the '{text %s}' that is "
-							   "assumed for its new system",
+		[APPLIED_ASSUMPTION] =
+			"{service %u} stays within its limit with the '{text %s}' assumed for its new system",
 		[APPLIED_SWITCHOVER] = "{service %u} has switched over, and is no worse itself",
 	};
 	const size_t shown = document_limit(doc, d->applied.len, NOTES_SHOWN);
