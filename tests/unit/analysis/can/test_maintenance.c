@@ -243,6 +243,7 @@ static bool is_harmless(const struct asked *q, bool *ret_unclear)
 		struct outcome o = twin_outcome(was, shard);
 
 		*ret_unclear |= o.loss.verdict != DATA_SAFE && o.loss.verdict != DATA_LOST;
+		*ret_unclear |= o.loss.verdict == DATA_LOST && availability_serves(o.writes); /* it has new writes */
 		*ret_unclear |= o.writes == AVAILABLE_PARTIAL || o.reads == AVAILABLE_PARTIAL;
 		*ret_unclear |= !availability_serves(o.writes) &&
 		                m->services[model_service_of(m, shard)].nneeds;
@@ -300,6 +301,7 @@ static void answers__are_those_of_the_twin(void **state)
 		has_unknown |= model_assume(m, "*" UNKNOWN_STATED "*");
 		has_unknown |= model_assume(m, "*-tiebreaker");
 		has_unknown |= model_assume(m, "*-metadata");
+		has_unknown |= model_assume(m, "sync-standby");
 		has_unknown |= model_assume(m, "*-system");
 
 		ask(&a, m, sb_text(&actions), 0);
