@@ -44,7 +44,6 @@ static void assert_claims(const char *old_needs, const char *new_needs, const ch
 
 static void a_looser_mode_that_spares_requests__is_a_changed_claim(void **state)
 {
-	enum { FIRST_CLAIM = 3 };
 	static const char *const looser[] = {"{kv: pass}",    "{kv: down}",  "{kv: read-only}",
 	                                     "{kv: freeze}",  "{kv: start}", "{kv: no-new-members}",
 	                                     "{kv: optional}"};
@@ -52,7 +51,7 @@ static void a_looser_mode_that_spares_requests__is_a_changed_claim(void **state)
 	(void)state;
 	for (size_t old = 0; old < COUNT_OF(looser); old++)
 		for (size_t new = 0; new < COUNT_OF(looser); new ++)
-			assert_claims(looser[old], looser[new], new > old &&new >= FIRST_CLAIM ? "kv" : "");
+			assert_claims(looser[old], looser[new], new > old ? "kv" : "");
 }
 
 static void each_dependency__is_compared_with_itself(void **state)
