@@ -16,8 +16,9 @@ from properties.diff.worse_edits import NODES, SETTINGS, Json, ask
 EDITS = 6
 # Here the only fix trades one error for another, so the law doesn't hold. The fix must warn of the refusal.
 EXCEPTIONS = {
-    28: "the implied etcd of the proposed system doesn't survive two nodes",
-    29: "with two zones, each move makes the other one stop the service",
+    13: "the region has two zones, so the only moves give the other region a majority",
+    26: "a second writable copy is the only fix for a lone multi-master, and brings conflicts",
+    28: "three machines in two regions leave no place for a new etcd that survives two of them",
 }
 
 

@@ -152,8 +152,11 @@ def services_of(text):
 
 
 def problems(program, name):
+    """A missing quorum is only a note, FL420, while its service has an error. Then it becomes a doubt."""
     findings = json.loads(program.run("check", name, "--format", "json").out)["files"][0]["diagnostics"]
-    return {(f["code"], f.get("service")) for f in findings if f["severity"] != "note"}
+    found = {(f["code"], f.get("service")) for f in findings if f["severity"] != "note"}
+    failing = {f.get("service") for f in findings if f["severity"] == "error"}
+    return found | {("FL430", f["service"]) for f in findings if f["code"] == "FL420" and f["service"] in failing}
 
 
 def without_crossing(step):
