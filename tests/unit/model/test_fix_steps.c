@@ -198,7 +198,7 @@ static void a_step_that_is_no_plain_move__makes_the_list_unknown(void **state)
 		{two, {{"n4", "n1", ROLE_STANDBY}, {"n1", "n4"}}, "unknown"},
 		{two,
 	     {{"n2", "n5"}},
-	     "unknown; unknown",
+	     "FIRST 1 (n5, n3); unknown", /* the move comes before the new system */
 	     .key = "system",
 	     .value = "postgres-patroni-strict",
 	     .rewinds = true},
