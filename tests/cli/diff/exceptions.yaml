@@ -64,7 +64,7 @@
       design 'dcs: {system: etcd, replicas: [a2, b2, c2]}' \
         "pg: {system: postgres-streaming, replicas: [$servers], survive: [az], may_lose: 5m}" >old.yaml
       edited 0 's/postgres-streaming/patroni, needs: [dcs]/'
-      says "pg stays within its limit with the 'lag' that is assumed"
+      says "pg stays within its limit with the 'lag' assumed"
     done
     edited 1 's/postgres-streaming/patroni, needs: [dcs], ttl: 120/'
     edited 1 's/postgres-streaming/patroni, needs: [dcs]/; s/, {at: c3, role: backup}//'

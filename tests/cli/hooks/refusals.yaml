@@ -40,7 +40,7 @@
     GIT_INDEX_FILE=.git/index SKIP=faultline hook 1 diff --git HEAD
     says 'b1 -> a2'
     FAULTLINE_OPTIONS=--verbose commits 1
-    says 'how: etcdctl'
+    says 'how: run etcdctl'
     lacks write-baseline
 
 - name: refusal-blames-no-edit-for-an-old-finding

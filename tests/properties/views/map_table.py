@@ -87,8 +87,8 @@ def read_counts(answer: str, name: str) -> list[Count]:
     return [read_count(cell) for cell in rows]
 
 
-def check_counts(screen: Screen, name: str, said: list[Count]) -> None:
-    """The row has the count of the shard with the least to spare."""
+def check_counts(screen: Screen, name: str, said: list[Count], has_cut: bool) -> None:
+    """The row has the count of the shard with the least to spare. One side of a cut can't count another's local quorum."""
     counts = screen.rows[name].counts()
     screen.expect(said, f"whatif has no row for {name}")
     screen.expect((counts is None) == (SPLIT in said), f"the dashes of {name} are wrong")
@@ -96,7 +96,7 @@ def check_counts(screen: Screen, name: str, said: list[Count]) -> None:
         return
     up, need = counts
     if LOCAL in said:
-        screen.expect(up < need or "Writes" in screen.heading, f"{name} doesn't count the quorum that has failed")
+        screen.expect(up < need or has_cut, f"{name} doesn't count the quorum that has failed")
         return
     screen.expect(any(c.up in (None, up) and c.need in (None, need) and 0 < up + (c.up is not None) and up <= c.most_up for c in said),
                   f"{name} doesn't have one of {said}")
@@ -141,7 +141,7 @@ class Figures:
             for screen in before, after:
                 check_columns(screen, len(estate.services))
             for name, row in after.rows.items():
-                check_counts(after, name, read_counts(answer, name))
+                check_counts(after, name, read_counts(answer, name), any(step.startswith(("cut", "isolate")) for step in steps))
                 check_state(after, name, name in harm.stopped)
                 if name in before.rows:
                     before.expect(preview_of(before, name).counts() == row.counts(), f"after K, {name} has {row.up} and {row.need}")
