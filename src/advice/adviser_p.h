@@ -540,8 +540,6 @@ void draft_remove_member_lags(struct adviser *adviser, uint32_t service,
  */
 void draft_with_coordinators(struct adviser *adviser, const struct trial *t,
                              const struct layout_plan *plan, advice_drafts *ret);
-struct new_coordinator describe_new_coordinator(const struct model *after, uint32_t service,
-                                                const struct advice_draft *draft);
 /*
  * Replaces `needs` in a draft that was made for another service. It gets the coordinator of this
  * service's region that is `like` the other's. Returns false if there is none.
@@ -629,6 +627,9 @@ bool is_promoted_by_hand(const struct model *m, const struct service *sv);
 /* Describes the failover that a service gets with a draft. */
 struct new_failover describe_new_failover(const struct model *before, const struct model *after,
                                           uint32_t service, const struct advice_draft *draft);
+/* Describes the coordinator that a draft adds to the `needs` of a service. */
+struct new_coordinator describe_new_coordinator(const struct model *after, uint32_t service,
+                                                const struct advice_draft *draft);
 
 /* ---- backups.c ---- */
 

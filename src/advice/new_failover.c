@@ -85,3 +85,24 @@ struct new_failover describe_new_failover(const struct model *before, const stru
 		failover.keeps_majority[level] = keeps_majority(after, sv->first_shard, level);
 	return failover;
 }
+
+struct new_coordinator describe_new_coordinator(const struct model *after, uint32_t service,
+                                                const struct advice_draft *draft)
+{
+	const struct service *sv = &after->services[service];
+	const struct model_change change = change_of_draft(draft);
+	const struct need *last = NULL; /* draft_further_need() appends it */
+
+	if (!draft_sets_key(draft, service, "needs"))
+		return (struct new_coordinator){0};
+	for (uint32_t i = 0; i < service_count_listed_needs(sv); i++)
+		if (!after->services[service_listed_need(sv, i)->service].implied)
+			last = service_listed_need(sv, i);
+	if (!last)
+		return (struct new_coordinator){0};
+	const bool is_added = model_change_count_new_services(&change);
+	const int lead = count_lead_of_region(after, last->service, service);
+
+	return (struct new_coordinator){true, last->service, last->mode, is_added || lead <= 0,
+	                                is_added && lead < DOMAINS_FOR_MAJORITY};
+}

@@ -3,21 +3,6 @@
 
 #include "output/suggest/edit_plan_words.h"
 
-void plan_extent_leave(struct plan_extent *extent, uint32_t service, bool is_unfixed)
-{
-	const uint32_t next = (uint32_t)extent->left.len;
-
-	extent->has_unfixed |= is_unfixed;
-	if (service != NO_SERVICE && table_find_or_add(&extent->is_left, service, next) == next)
-		vec_push(&extent->left, service);
-}
-
-void plan_extent_release(struct plan_extent *extent)
-{
-	free_all(extent->left.at, extent->skipped_hosts.at, extent->named_unknowns.at);
-	table_release(&extent->is_left);
-}
-
 /* The names of crossed domains come last, because a mark finds its number by the plain text. */
 static void number_steps(struct step_numbers *numbers, struct document *doc,
                          const struct advice *fix, struct planned_line *lines, size_t n)

@@ -119,11 +119,10 @@ void details_write_place(struct ui *ui, place_id p);
 /* Adds a line for the place under the cursor if the new text doesn't mention it. */
 void details_write_selected_place(struct ui *ui, place_id p);
 
-/* Returns the selected shard, the shard on the map, or NO_SHARD. */
-uint32_t details_selected_shard(const struct ui *ui);
-
 /* ---- whatif_details.c ---- */
 
+/* Returns the selected shard, the shard on the map, or NO_SHARD. */
+uint32_t details_selected_shard(const struct ui *ui);
 /* The query of the view, and its subject. */
 int details_ask_whatif(void *ui, FILE *out);
 uint64_t details_identify_preview(const struct ui *ui);

@@ -9,15 +9,6 @@
 #include "base/text.h"
 #include "ui/view/view_p.h"
 
-uint32_t details_selected_shard(const struct ui *ui)
-{
-	if (ui->subject == VIEW_DOMAINS && ui->domains == VIEW_MAP && ui->mapped != NO_SHARD)
-		return ui->mapped;
-	if (ui->subject == VIEW_DOMAINS && map_selected_service(ui))
-		return map_selected_service(ui)->shard;
-	return ui_shard_in(ui, ui->subject);
-}
-
 static struct details_subject find_subject(const struct ui *ui)
 {
 	const bool has_selection = ui->topic <= ABOUT_PROBLEMS;

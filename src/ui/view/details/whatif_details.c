@@ -7,6 +7,15 @@
 #include "output/whatif/whatif_report.h"
 #include "ui/view/view_p.h"
 
+uint32_t details_selected_shard(const struct ui *ui)
+{
+	if (ui->subject == VIEW_DOMAINS && ui->domains == VIEW_MAP && ui->mapped != NO_SHARD)
+		return ui->mapped;
+	if (ui->subject == VIEW_DOMAINS && map_selected_service(ui))
+		return map_selected_service(ui)->shard;
+	return ui_shard_in(ui, ui->subject);
+}
+
 static bool has_preview(const struct ui *ui)
 {
 	return ui_explains_domains(ui) && details_selected_shard(ui) == NO_SHARD &&

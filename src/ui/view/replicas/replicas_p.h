@@ -302,6 +302,8 @@ static inline const struct shown_line *line_in_pane(const struct ui *ui)
 
 /* ---- table_source.c ---- */
 
+/* Frees the lines that choose_lines() has made from the table. */
+void release_lines(struct replicas *v);
 #define WORK_IN_FRAME 2048 /* a small table is filled at once, so that it never shows as pending */
 
 void release_grid_state(struct replicas *v);
@@ -360,7 +362,6 @@ void write_flagged_lines(struct pane *p, const struct ui *ui, const struct docum
 
 /* Makes the lines for a page of `room` lines. */
 void choose_lines(struct ui *ui, int room);
-void release_lines(struct replicas *v);
 /* Returns the line with this index, after computing the fields that drawing needs. */
 const struct shown_line *prepare_line(struct ui *ui, size_t line);
 /* Takes from the marks of a shard what would show a leader or a side that nobody can foresee. */

@@ -18,17 +18,6 @@ enum {
 	MAX_LISTED_SHARDS = 2000, /* of a service whose machines are named */
 };
 
-void release_lines(struct replicas *v)
-{
-	VEC_EACH(line, &v->lines)
-		free_all(line->marks.at, line->machines.at);
-	vec_free(&v->lines);
-	vec_free(&v->line_rows);
-	v->lines_room = v->nlines_at_home = 0;
-	v->has_harm_first = false;
-	v->fold.line = 0;
-}
-
 /* ---- namespaces ---- */
 
 const char *namespace_of_service(const struct ui *ui, uint32_t service)

@@ -34,6 +34,17 @@ static void find_bands(struct replicas *v, const struct model *m)
 		v->bands[i] = upward[v->nbands - 1 - i];
 }
 
+void release_lines(struct replicas *v)
+{
+	VEC_EACH(line, &v->lines)
+		free_all(line->marks.at, line->machines.at);
+	vec_free(&v->lines);
+	vec_free(&v->line_rows);
+	v->lines_room = v->nlines_at_home = 0;
+	v->has_harm_first = false;
+	v->fold.line = 0;
+}
+
 static void forget_table(struct replicas *v)
 {
 	release_lines(v);
