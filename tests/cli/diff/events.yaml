@@ -90,6 +90,14 @@
     edited 1 "$(feed 'a, b')"
     edited 1 "$(feed 'b1, b2'); s/a2]/a3]/"
 
+- name: diff-takes-no-new-feed-for-one-that-stays
+  why: The old feed has all members of the new one, but it is still there, so it wasn't renamed.
+  shell: |
+    design 's: {system: single, replicas: [a2]}' >old.yaml
+    echo 'shared: {old: {members: [a1, a2]}}' >>old.yaml
+    edited 0 's/^shared: {/&new: {members: [a2]}, /'
+    says 'a failure of new would stop s'
+
 - name: diff-accepts-a-pause-with-its-rto
   why: The refusal of a longer pause proposes an rto, which must work in the same commit.
   shell: |

@@ -27,6 +27,18 @@
     says "set 'synchronous_mode: true'"
     edited 1 's/patroni/&, synchronous_mode: true, synchronous_mode_strict: true/'
 
+- name: diff-does-not-mistake-a-value-for-a-system
+  why: The offered value is also the name of the system, but the file sets a stricter one.
+  shell: |
+    design 's: {system: majority, replicas: [a1, b1, c1], copies: 1, survive: {data: [az]}, rpo: 0}' >old.yaml
+    cat >>old.yaml <<'END'
+    systems:
+      majority: {like: cassandra, params: {copies: 2}, write: $copies, offers: {changes: [{set: {copies: majority}}]}}
+    END
+    edited 0 's/copies: 1/copies: majority/'
+    edited 1 's/copies: 1/copies: all/'
+    says "set 'copies: majority'"
+
 - name: diff-judges-each-needed-value-of-a-commit
   why: The trials of unrelated services share a load, but not their answers.
   shell: |
@@ -135,6 +147,15 @@
     change old.yaml "s/c1]/c1, $(learner a2)]/"
     edited 0 "s/$(learner a2)/a2, b2/; $looser"
 
+- name: diff-lets-no-backup-outgrow-anti-affinity
+  why: The rule doesn't count backups, so a new one is no reason to loosen it.
+  shell: |
+    design 'kv: {system: etcd, replicas: [a1, b1, c1], anti_affinity: az}' >old.yaml
+    backup='s/c1]/c1, {at: a2, role: backup}]/'
+    edited 0 "$backup"
+    edited 1 "$backup; s/anti_affinity: az/anti_affinity: {az: 2}/"
+    says 'spread over az  *at most 1  *at most 2'
+
 - name: diff-sees-a-deleted-standby-beside-a-backup
   why: Two failures lost a second of writes, and now lose a day.
   shell: |
@@ -193,6 +214,15 @@
     ring 3 'read_consistency: LOCAL_ONE' >old.yaml
     edited 0 s/LOCAL_ONE/ONE/
     lacks always
+
+- name: diff-sees-that-a-read-from-any-zone-misses-local-writes
+  why: The zone that answers may be another one, however many of its replicas take part.
+  shell: |
+    design 's: {system: cassandra, replicas: [a1, a2, a3, b1, b2, b3], write: majority in local az, read: majority in local az}' >old.yaml
+    for count in majority all; do
+      edited 1 "s/read: majority in local/read: $count in any/"
+      says 'local reads see local writes  *always  *not always'
+    done
 
 - name: diff-holds-a-rewired-feed-to-survive
   why: The site stopped kv before, but no feed did. A feed that is first written down was always there.
@@ -264,6 +294,22 @@
     changed 'it removes a safeguard against lost writes from s' protection 's/stop/continue/' \
       's: {system: sync-standby, failover: auto, fencing: quorum, without_standby: stop, replicas: [a1, b1, {at: c1, role: witness}]}'
 
+- name: diff-counts-a-copy-in-each-zone-as-a-safeguard
+  why: The members share a zone today, but the old rule would protect writes as soon as one moves out.
+  shell: |
+    design 's: {system: raft, replicas: [a1, a2, a3], ack: 1 in each az}' >old.yaml
+    edited 0 's/1 in each az/1/'
+    says 'it removes a safeguard against lost writes from s'
+
+- name: diff-counts-a-new-outage-as-one-setback
+  why: Zone c now stops writes. The wait for its return is part of that, and no recovery has become slower.
+  shell: |
+    design 's: {system: cassandra, replicas: [b1, b3], write_consistency: ALL}' >old.yaml
+    edited 0 's/b1, b3/b1, c1/'
+    run 0 diff old.yaml new.yaml --format json
+    says '"kind": "requests"'
+    lacks '"kind": "time"'
+
 - name: diff-names-systems-as-the-file-does
   shell: |
     design 's: {system: single, replicas: [a1]}' >old.yaml
@@ -286,6 +332,28 @@
     edited 0 s/continue/stop/
     edited 1 's/auto/manual/; s/continue/stop/'
     says 'is worse'
+
+- name: diff-accepts-only-the-rest-of-the-same-fix
+  why: The product offers both settings, but only the one for writes is needed, and no fix has both.
+  shell: |
+    design 's: {system: cassandra, replicas: [a1, b1, c1], write_consistency: ONE, read_consistency: ONE, survive: {data: [az]}}' >old.yaml
+    edited 0 s/ONE/QUORUM/
+    edited 1 's/ONE/QUORUM/; s/ONE/LOCAL_QUORUM/'
+    says 'failures survived (.*reads)  *2  *1'
+    lacks "needs this 'read_consistency'"
+
+- name: diff-explains-only-the-costs-that-it-accepts
+  why: The cost of app comes from its own fact. That of s isn't accepted, because its backups get older, too.
+  shell: |
+    design 'app: {system: primary-standby, replicas: [a2, b2], needs: [s]}' \
+      's: {system: kafka, replicas: [a1, b1, c1, {at: c3, role: backup, every: 1h}], replication_factor: 3,' \
+      '  min_insync: 1, survive: {data: [node]}, rpo: 0}' >old.yaml
+    both='s/primary-standby/&, lag: 5s/; s/insync: 1/insync: 2/'
+    edited 0 "$both"
+    says "s needs this 'min_insync'"
+    edited 1 "$both; s/1h/1d/"
+    says "app states 'lag'"
+    lacks 'needs this'
 
 - name: hooks-accept-the-cures-for-split-brains-and-lag
   why: "`check` fails without each of these, so both hooks must let the mildest one pass."
