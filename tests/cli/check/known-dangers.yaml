@@ -151,6 +151,17 @@
     in_sync 's: {system: drbd, quorum: majority, replicas: [a1, b1, {at: c1, role: arbiter}], survive: [az], rpo: 0}'
     in_sync 's: {system: hdfs, replicas: [a1, b1, c1], survive: [az], rpo: 1ms}'
 
+- name: lag-is-a-note-if-the-failure-needs-a-person-anyway
+  why: While s waits for the manual failover of db, nothing shows that it can afford a higher minimum.
+  shell: |
+    design 's: {system: kafka, replication_factor: 3, replicas: [a1, b1, c1], survive: [az], rto: 1h, needs: [k, db]}' \
+      'k: {system: kraft, replicas: [a3, b3, c3]}' 'db: {system: sync-standby, failover: manual, replicas: [a2, b2]}' >p.yaml
+    run 0 check p.yaml
+    says '^passed: .* while replicas are in sync'
+    change p.yaml 's/failover: manual/failover: auto/'
+    run 1 check p.yaml
+    says "warning.FL408. 's'"
+
 - name: a-time-does-not-accept-lag
   why: Nothing limits how far a follower falls behind once it has left the in-sync set.
   shell: |
