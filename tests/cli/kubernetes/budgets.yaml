@@ -546,6 +546,19 @@
   exit: 0
   text: ['note\[FL604.*app=old']
 
+- name: manifest-budget-is-meant-for-its-own-namespace-first
+  why: The selector matches pods in staging, but the workload beside the budget lacks one, and gets the fix.
+  shell: |
+    {
+      workload Deployment web 3 nginx
+      echo ---
+      workload Deployment old 3 nginx | sed 's/^metadata:/& {name: old, namespace: staging}/; /^  name:/d'
+      budget old 1
+    } >m.yaml
+    run 1 check --nodes 3x3 --fail-on=warning m.yaml
+    says "if it is for 'web', set selector"
+    lacks 'give both the same'
+
 - name: manifest-budget-without-workload
   why: A hook may pass only the budget.
   yaml: |
