@@ -985,3 +985,16 @@
       files: {system: single, replicas: [f1, {at: bk1, role: backup}], every: 24h, needs: [lb], survive: [dc], rpo: 1h, rto: 4h}
   run: suggest FILE
   text: ["missed: +'files' stops for 4 h 35 min if dc a fails"]
+
+- name: a-pause-is-not-blamed-on-tokens
+  why: The driver waits just as long for a failed node on any other rack.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
+    services:
+      db: {system: cassandra, shards: {r1: [a1, b1, c1], r2: [a2, b2, c2]}, survive: [zone], rto: 1s}
+  run: suggest FILE
+  exit: 0
+  text: [get a faster failover for db]
+  not_text: [tokens]
