@@ -742,3 +742,15 @@
   exit: 0
   text: ['(?m)^fixable:']
   not_text: ['(?i)all requirements are met']
+
+- name: advice-counts-a-member-that-a-step-has-added
+  why: The file lists one member and the step adds a second, so a majority only lacks the third.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
+    services:
+      kv: {system: etcd, replicas: [a1], survive: [node]}
+  run: suggest FILE --after 'add kv b1'
+  exit: 0
+  text: ["^fixable: 1 edit", "add a replica of kv on c1"]
