@@ -108,6 +108,20 @@
   exit: 0
   text: ["'survive' can't describe what happened to one"]
 
+- name: plan-gives-one-reason-for-an-unfixed-service
+  why: The missing machine is something to act on, so the limits of 'survive' aren't listed as well.
+  needs: [explorer]
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
+    services:
+      one: {system: raft, replicas: [a1, a2, b1], survive: [zone], may_use: [a1, a2, b1]}
+  run: render FILE --after 'cut a b then kill a2' --keys S
+  exit: 0
+  text: [one has no free machine in zone c]
+  not_text: ["can't describe"]
+
 - name: plan-never-calls-a-doubt-met
   needs: [explorer]
   yaml: |
