@@ -237,3 +237,17 @@
   run: lesson FILE --notes
   exit: 0
   text: ["db: reaches a, b; 2 acks: too few"]
+
+- name: beats-keep-their-boxes-without-room-for-a-loss
+  why: A beat shows the write in the place of the verdict, so it needs no cells for lost data.
+  yaml: |
+    faultline: 1
+    levels: [site]
+    topology: [amsterdam, barcelona, copenhagen]
+    services:
+      raft: {system: raft, replicas: [amsterdam, barcelona, copenhagen]}
+    lesson:
+      - {say: A write., beats: true}
+  run: render FILE --panel lesson --keys "" --size 80x24
+  exit: 0
+  text: ["║ ★ gets it ║ │ ● gets it │ │ ● gets it │ .* reaches 3"]
