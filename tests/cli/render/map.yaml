@@ -839,3 +839,17 @@
     - run: render FILE --keys K3 --size 120x40
       exit: 0
       text: ['Quorum +Now +Data', 'db .* DOWN +may lose all', 'cache .* LOST up to 1 s']
+
+- name: map-numbers-three-sides-that-write
+  why: Only two sides can be called both, and only a service without data works on any.
+  needs: [explorer]
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
+    services:
+      db: {system: cassandra, write_consistency: ONE, read_consistency: ONE, replicas: [a1, b1, c1]}
+      web: {system: stateless, replicas: [a2, b2, c2]}
+  steps:
+    - {run: render FILE isolate a --size 100x20, exit: 0, text: ["db +both ", "web +any "]}
+    - {run: render FILE isolate a then isolate b --size 100x20, exit: 0, text: ["db +1,2,3 ", "web +any "]}
