@@ -129,7 +129,7 @@
     with 'system: primary-standby, replicas: [u1, e1], rto: {region: 1h}, rpo: {region: 1m}'
 
 - name: survive-says-why-json-is-not-saved
-  why: The preview is the same as for YAML.
+  why: The preview is the same as for YAML, and the reason is given once.
   files:
     p.json: |
       {"faultline": 1, "levels": ["zone", "node"], "topology": {"a": ["n1", "n2"], "b": ["n3"], "c": ["n5"]},
