@@ -137,7 +137,10 @@
   steps:
     - shell: cp p.json old.json
     - {run: suggest p.json --survive zone, exit: 0, text: ["^fixable", move db from n2 to n5], not_text: [--write]}
-    - {run: suggest p.json --survive zone --write, exit: 0, text: ["^nothing saved", "db is left to you, because JSON can't have '# planned:' comments"]}
+    - run: suggest p.json --survive zone --write
+      exit: 0
+      text: ["^nothing saved", "db is left to you, because JSON can't have '# planned:' comments"]
+      not_text: ["(?s)JSON can't.*JSON can't"]
     - shell: cmp p.json old.json
 
 - name: survive-changes-nothing-only-for-a-service-that-is-left-out
@@ -270,3 +273,16 @@
     - run: suggest FILE --write
       exit: 0
       text: ["^nothing to move: no requirements are set"]
+
+- name: a-plan-without-any-search-still-names-what-is-missed
+  why: The work that is allowed doesn't even cover the first trial, so no problem becomes a goal.
+  env: {FAULTLINE_WORK_DIVISOR: 10000000}
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
+    services:
+      kv: {system: etcd, replicas: [a1, a2, b1]}
+  run: suggest FILE --survive zone
+  exit: 0
+  text: [the search ended before it found a fix for kv]
