@@ -202,3 +202,17 @@
     says 'add a replica of db on c1'
     lacks 'w1|80 ms'
     run 0 check f.yaml
+
+- name: a-coordinator-that-fails-with-the-primary-is-no-fix
+  why: The listed etcd has its majority in the primary's zone, so db would still stay down with it.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1]}
+    services:
+      kv: {system: etcd, replicas: [c1, b2, b1]}
+      db: {system: postgres-streaming, replicas: [b2], survive: {data: [zone]}, rto: 45s}
+  run: suggest FILE
+  exit: 0
+  text: ["^fixable", "add the service 'etcd: ", "'needs: .etcd.' for db"]
+  not_text: [move kv]
