@@ -998,3 +998,18 @@
   exit: 0
   text: [get a faster failover for db]
   not_text: [tokens]
+
+- name: json-has-a-fix-that-only-shortens-an-outage
+  why: The failover of db ends no finding, since app still pauses too long. Only app is listed as impossible.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
+    services:
+      db: {system: postgres-streaming, replicas: [c2]}
+      kv: {system: etcd, replicas: [a2, c2, b1]}
+      app: {system: mongodb, replicas: [a2, b2, c2], survive: {data: [zone]}, rto: 20s, needs: [kv, db]}
+  run: suggest FILE --format json
+  exit: 0
+  text: ['"name": "app", "why": "[^"]*pauses 40 s', '"service": "db", "key": "system"']
+  not_text: ['"name": "db", "why"']
