@@ -1013,3 +1013,16 @@
   exit: 0
   text: ['"name": "app", "why": "[^"]*pauses 40 s', '"service": "db", "key": "system"']
   not_text: ['"name": "db", "why"']
+
+- name: an-outage-of-another-service-hides-no-missed-rto
+  why: A service's own outage makes "stays down" redundant, but no other line says that app misses its 'rto'.
+  yaml: |
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1], c: [c1]}
+    services:
+      files: {system: single, replicas: [a2], survive: [zone]}
+      app: {system: etcd, replicas: [a1, b1, c1], survive: {data: [zone]}, rto: 20s, needs: [files]}
+  run: suggest FILE
+  exit: 0
+  text: ["'files' stops if zone a fails", "missed: +'app' stays down if zone a fails"]
