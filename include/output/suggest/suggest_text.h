@@ -58,6 +58,7 @@ struct plan_extent {
 	uint32_t nedits, nplanned; /* all edits, and those of the edit plan */
 	VEC(uint32_t) left;        /* services that miss a requirement after the edit plan */
 	bool has_unfixed;          /* some still do after all edits */
+	bool ran_out;              /* the search has ended before it tried all fixes */
 	place_list skipped_hosts;  /* see advice_find_skipped_host() */
 	unknown_list named_unknowns; /* those that have a step */
 	struct table is_left;      /* private */

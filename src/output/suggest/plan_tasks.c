@@ -427,9 +427,11 @@ static void add_rest_of_finding(struct task_writer *w, const struct diag *d)
 	const char *step = name_untried_step(w->doc, d);
 	const enum task_rank rank = is_outage(d) ? TASK_ENDS_OUTAGE : TASK_HELPS;
 
-	if (d->advice && d->advice->ran_out)
+	if (d->advice && d->advice->ran_out) {
+		w->extent.ran_out = true;
 		document_line(w->doc, LABEL_NOT_CHECKED,
 		              "further fixes; --service tries more for one service");
+	}
 	if (step && add_single_step(w, rank, d->advice ? d->advice->lacks_service : service, step)) {
 		explain_by_lasting_miss(w, d);
 		return;

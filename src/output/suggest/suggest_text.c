@@ -261,6 +261,8 @@ static void headline_with_decisions(const struct suggest_facts *f, const struct 
 	else if (plan->nedits)
 		document_headline(doc, "partly fixable", TONE_WARNING,
 		                  "{count %u} [edit helps|edits help], but %s.", plan->nedits, decide);
+	else if (plan->ran_out)
+		document_headline(doc, "unknown", TONE_WARNING, "the search ended before it found a fix.");
 	else
 		document_headline(doc, "not fixable by edits", TONE_BAD, "%s.", decide);
 }

@@ -274,6 +274,21 @@
       exit: 0
       text: ["^nothing to move: no requirements are set"]
 
+- name: a-search-that-ends-early-calls-nothing-unfixable
+  why: Edits would do, but the work that is allowed covers no trial.
+  env: {FAULTLINE_WORK_DIVISOR: 10000000}
+  shell: |
+    cat >f.yaml <<END
+    faultline: 1
+    levels: [zone, node]
+    topology: {a: [a1, a2], b: [b1, b2], c: [c1, c2]}
+    services:
+      db: {system: postgres-streaming, replicas: [a1, a2], survive: [zone]}
+    END
+    run 0 suggest f.yaml
+    says '^unknown: the search ended before it found a fix'
+    says 'not checked: *further fixes'
+
 - name: a-plan-without-any-search-still-names-what-is-missed
   why: The work that is allowed doesn't even cover the first trial, so no problem becomes a goal.
   env: {FAULTLINE_WORK_DIVISOR: 10000000}
