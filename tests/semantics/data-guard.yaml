@@ -159,10 +159,10 @@
     with 'a: [p], b: [s, w]' 'system: data-guard, protection_mode: MaxAvailability, failover: auto, replicas: [p, s, {at: w, role: witness}], survive: {reads: [site]}'
     run 0 suggest case.yaml
     says 'third site'
-    lacks "'(write|read|ack|fencing): "
+    lacks "'\(write\|read\|ack\|fencing\): "
     for service in 'oracle, replicas: [p]' 'oracle-db, replicas: [p, s]' 'data-guard, protection_mode: MaxAvailability, replicas: [p, s]'; do
       with 'a: [p], b: [s], c: [w]' "survive: [site], system: $service"
       run 0 suggest case.yaml --write
       says "'failover: auto'"
-      lacks "'(write|read|ack|fencing): "
+      lacks "'\(write\|read\|ack\|fencing\): "
     done

@@ -25,7 +25,7 @@
       printf 'faultline: 1\nlevels: [region, az]\ntopology: {east: [e1, e2, e3], west: [w1, w2, w3]}\nservices:\n  front: {system: %s, survive: [region]}\n' "$service" >f.yaml
       run 0 suggest f.yaml
       says 'a second front in another region, with failover by DNS'
-      lacks 'w[123]|west'
+      lacks 'w[123]\|west'
     done
 
 - name: a-stateless-service-has-no-order-of-moves

@@ -17,7 +17,7 @@
       cp old.yaml new.yaml
       run 0 suggest new.yaml --write
       says 'add a replica of db on [bc]1'
-      lacks '80 ms[^\n]*(write|estimated.)$'
+      lacks 'take 80 ms'
       grep -E "db: .*$3" new.yaml
       run 0 check new.yaml
       run 0 diff old.yaml new.yaml
@@ -200,7 +200,7 @@
     END
     run 0 suggest f.yaml --write
     says 'add a replica of db on c1'
-    lacks 'w1|80 ms'
+    lacks 'w1\|80 ms'
     run 0 check f.yaml
 
 - name: a-coordinator-that-fails-with-the-primary-is-no-fix
