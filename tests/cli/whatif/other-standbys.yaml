@@ -108,6 +108,24 @@
       text: [db]
       not_text: [in doubt]
 
+- name: other-standbys-of-a-larger-shard-leave-a-smaller-one-alone
+  why: The roles of both shards begin alike, but only the larger one has a fourth member to choose.
+  yaml: |
+    faultline: 1
+    levels: [zone, host]
+    topology: {a: [a1, a2, a3], b: [b1, b2, b3], c: [c1, c2, c3]}
+    services:
+      etcd: {system: etcd, replicas: [a3, b3, c3]}
+      db:
+        system: patroni
+        synchronous_mode: true
+        synchronous_node_count: 2
+        shards: {two: [b2, c2, {at: c1, role: standby}], one: [a1, b1, {at: c1, role: standby}, a2]}
+        needs: [etcd]
+  run: whatif FILE kill b2 c1
+  exit: 0
+  text: ['db, shard two .* safe']
+
 - name: other-standbys-name-that-of-the-harmed-shard
   why: Both shards try their other standby at once, and only that of the second fails with its primary.
   yaml: |
