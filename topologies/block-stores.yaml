@@ -28,7 +28,6 @@ services:
     system: drbd
     anti_affinity: {rack: 1}
     survive: [rack]
-    rpo: 0s
     rto: 1m
     replicas: [k1, k3, {at: k5, role: arbiter}]
 

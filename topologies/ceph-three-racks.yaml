@@ -39,7 +39,6 @@ services:
     needs: {monitors: freeze}
     anti_affinity: {rack: 1}
     survive: {writes: [rack], reads: [rack], data: [2 rack]}
-    rpo: 0s
     shards:
       "1.0": [osd.0, osd.4, osd.8]
       "1.1": [osd.6, osd.10, osd.2]

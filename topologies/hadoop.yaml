@@ -42,7 +42,6 @@ services:
     system: hdfs
     needs: [namenodes]
     survive: [rack, node]
-    rpo: 0s
     shards:
       block-1: [dn-1, dn-3, dn-4]  # the default policy: two of three copies are in rack-2
       block-2: [dn-5, dn-7, dn-8]

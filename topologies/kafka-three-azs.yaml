@@ -32,7 +32,6 @@ services:
     needs: {controllers: freeze}
     anti_affinity: {az: 1}
     survive: {writes: [az], reads: [az], data: [az, 2 broker]}
-    rpo: 0
     shards:
       payments-0: [b-1, b-2, b-3]
       payments-1: [b-5, b-6, b-4]

@@ -31,7 +31,6 @@ services:
     needs: {sentinels: freeze}
     anti_affinity: {az: 1}
     survive: {writes: [az], reads: [az]}
-    rpo: 1s
     rto: 1m
     shards:
       cache-0: [redis-a, {at: redis-b, role: standby}, {at: redis-c, role: standby}]

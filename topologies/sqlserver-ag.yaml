@@ -31,7 +31,6 @@ services:
     failover_mode: AUTOMATIC
     needs: {windows-cluster: down}
     survive: {writes: [rack], reads: [rack], data: [rack]}
-    rpo: 0s
     rto: 1m
     replicas: [sql-1, sql-2, {at: sql-3, role: standby}]
 

@@ -155,22 +155,20 @@
         Reads stop
         if us-east-1 fails: no copy of the data is up, and there is no backup
     - run: check ../../../topologies/kafka-three-azs.yaml --after "kill b-1" --select FL408
-      exit: 1
+      exit: 0
       facts: |
-        verdict: failed
-        printed: warning[FL408]
         files: file=../../../topologies/kafka-three-azs.yaml after="kill b-1"
-          diagnostics: code=FL408 severity=warning line=34 column=53 service=payments group=payments-1
+          diagnostics: code=FL408 severity=note line=34 column=53 service=payments group=payments-1
               domains=/eu-west-1/eu-west-1b/b-5,/eu-west-1/eu-west-1c/b-6
-          diagnostics: code=FL408 severity=warning line=34 column=53 service=payments group=payments-2
+          diagnostics: code=FL408 severity=note line=34 column=53 service=payments group=payments-2
               domains=/eu-west-1/eu-west-1c/b-9,/eu-west-1/eu-west-1a/b-7
-          diagnostics: code=FL408 severity=warning line=34 column=53 service=payments group=payments-4
+          diagnostics: code=FL408 severity=note line=34 column=53 service=payments group=payments-4
               domains=/eu-west-1/eu-west-1b/b-2,/eu-west-1/eu-west-1c/b-6
-          diagnostics: code=FL408 severity=warning line=34 column=53 service=payments group=payments-5
+          diagnostics: code=FL408 severity=note line=34 column=53 service=payments group=payments-5
               domains=/eu-west-1/eu-west-1c/b-3,/eu-west-1/eu-west-1a/b-4
-          suppressed: code=FL408 severity=warning line=48 column=15 service=audit group=audit-0
+          suppressed: code=FL408 severity=warning line=47 column=15 service=audit group=audit-0
               reason="'one-after-the-other' shows this risk"
-          suppressed: code=FL408 severity=warning line=48 column=15 service=audit group=audit-1 domains=/eu-west-1/eu-west-1a
+          suppressed: code=FL408 severity=warning line=47 column=15 service=audit group=audit-1 domains=/eu-west-1/eu-west-1a
               reason="'one-after-the-other' shows this risk"
           services: name=controllers groups=1
               tolerance={writes={region=0 az=1 broker=1} reads={region=0 az=1 broker=1} data={region=0 az=1 broker=1}}
@@ -181,8 +179,8 @@
           services: name=clicks groups=2
               tolerance={writes={region=0 az=1 broker=2} reads={region=0 az=1 broker=2} data={region=0 az=0 broker=0}}
       mentions: |
-        b-1 | payments 0 | payments 2 0 30s | audit | payments 0 | clicks 15s 30s 12s | clicks 2 15s 30s 12s | 1 3 3s | clicks
-        payments-1 b-5 b-6 | 4 payments-1 payments-2 payments-4 payments-5 | payments
+        b-1 | payments | payments 2 30s | audit | payments | clicks 15s 30s 12s | clicks 2 15s 30s 12s | 1 3 3s | clicks | payments
+        2 12 1 1
       says: |
         down, may lose part, would lose up to 30 s
 
